@@ -7,7 +7,8 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which completions own a lock. Thread-safe.
+ * Records which completions own a lock, so that a lock which both a step and a policy have entered ends only when both
+ * have finished. Thread-safe.
  *
  * <p>An exchange that enters a lock gets a <i>claim</i> on it, which one of its completions holds. The claim of a lock
  * step moves to {@code seda:} with its completion. The claim of a policy stays with the exchange that runs the policy's

@@ -9,8 +9,9 @@ import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the entries into a reentrant lock. An entry ends with its route, because a plain counter would be wrong after
- * a failure between acquire and release. Thread-safe.
+ * Counts the entries into a reentrant lock, so that the release step of a called route does not end the lock of its
+ * caller. An entry ends with its route, because a plain counter would be wrong after a failure between acquire and
+ * release. Thread-safe.
  */
 public final class ReentryCount {
 

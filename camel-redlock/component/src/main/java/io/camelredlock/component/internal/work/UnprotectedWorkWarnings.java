@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Warns when a lock stops protecting work that still runs. Thread-safe. */
+/**
+ * Warns when a lock stops protecting work that still runs: its holder has stopped waiting for a copy, or a slow
+ * afterCommit callback outlasts the lock. No exchange fails for that, so the application would not notice otherwise.
+ * Thread-safe.
+ */
 final class UnprotectedWorkWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnprotectedWorkWarnings.class);
