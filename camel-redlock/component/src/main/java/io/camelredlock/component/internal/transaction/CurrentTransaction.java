@@ -8,9 +8,10 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Defines "in a transaction" for locks, permits, keys and ticks. A transaction belongs to a thread and not to an
- * exchange, whoever began it: the parts of a split are in it, and a copy behind {@code seda:} is not. So call these
- * methods on the thread of the exchange.
+ * Defines "in a transaction" for locks, permits, keys and ticks. Their steps must then stay on the thread, and their
+ * release or mark may have to wait for the commit. A transaction belongs to a thread and not to an exchange, whoever
+ * began it: the parts of a split are in it, and a copy behind {@code seda:} is not. So call these methods on the thread
+ * of the exchange.
  *
  * <p>Spring and JTA report the real commit, even of a transaction that began outside Camel. Spring's JMS transaction
  * manager by default reports nothing, and a JTA manager outside Camel's registry cannot be asked. For these, the end of

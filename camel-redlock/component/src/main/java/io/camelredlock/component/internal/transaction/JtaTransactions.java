@@ -13,8 +13,9 @@ import org.apache.camel.CamelContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the JTA managers in Camel's registry, where Quarkus has one, for the transaction of the calling thread. The JVM
- * loads this class only if the application has the JTA API. Thread-safe.
+ * Asks the JTA managers in Camel's registry, where Quarkus has one, for the transaction of the calling thread, so that
+ * locks, keys and ticks can wait for its real commit. The JVM loads this class only if the application has the JTA API.
+ * Thread-safe.
  */
 final class JtaTransactions {
 
