@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads which findings the application has acknowledged for a route, from the property
- * {@code camel.redlock.acknowledged.ROUTE}. It asks for each key, because Camel cannot list Spring's properties.
- * Thread-safe.
+ * {@code camel.redlock.acknowledged.ROUTE}. An application sets it to accept a risk, and the log then no longer warns
+ * of that. It asks for each key, because Camel cannot list Spring's properties. Thread-safe.
  */
 final class Acknowledgements {
 

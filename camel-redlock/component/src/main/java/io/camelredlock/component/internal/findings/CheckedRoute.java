@@ -13,7 +13,10 @@ import java.util.function.Function;
 import org.apache.camel.Route;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the risks of one route, and notes which are acknowledged or have been logged. Thread-safe. */
+/**
+ * Keeps the risks of one route for {@link RouteFindings}, and notes which are acknowledged or have been logged. So a
+ * route can be checked again without repeating its warnings. Thread-safe.
+ */
 final class CheckedRoute {
 
     final Route route;

@@ -18,7 +18,10 @@ import org.apache.camel.processor.aggregate.AggregateProcessor;
 import org.apache.camel.processor.aggregate.MemoryAggregationRepository;
 import org.apache.camel.spi.AggregationRepository;
 
-/** Finds an aggregator that has items of a clustered route only in memory, and completes no group at a stop. */
+/**
+ * Finds an aggregator that has items of a clustered route only in memory, and completes no group at a stop. A stop
+ * loses those items, because their source already counts them as done.
+ */
 final class OpenGroups {
 
     private static final String DROPS = "has an aggregator in memory that completes no group at a stop. ";

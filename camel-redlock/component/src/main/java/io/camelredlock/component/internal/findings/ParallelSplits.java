@@ -11,8 +11,9 @@ import java.util.List;
 import org.apache.camel.processor.Splitter;
 
 /**
- * Finds a streamed split whose pool no longer limits its open parts, because a lock step gives each thread back at once. It spares
- * a split with a timeout, which drops the lines that it has not read by then.
+ * Finds a streamed split whose pool no longer limits its open parts, because a lock step gives each thread back at
+ * once. The parts of a large item could then fill the heap. It spares a split with a timeout, which drops the lines
+ * that it has not read by then.
  */
 final class ParallelSplits {
 

@@ -17,7 +17,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Warns of a plain adopt behind a queue, where a message can outlive its hand-over string. */
+/**
+ * Warns of a plain adopt behind a queue, where a message can outlive its hand-over string. The step then refuses the
+ * message, which may be lost.
+ */
 final class PlainAdoptWarning {
 
     private static final Risk RISK = new Risk(

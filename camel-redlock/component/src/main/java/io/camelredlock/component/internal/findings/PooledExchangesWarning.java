@@ -8,7 +8,10 @@ import io.camelredlock.component.internal.outline.RouteOutline;
 import java.util.List;
 import org.apache.camel.ExtendedCamelContext;
 
-/** Warns of {@code master:} or a lock step in a context that pools its exchanges. */
+/**
+ * Warns of {@code master:} or a lock step in a context that pools its exchanges. Camel then breaks a {@code master:}
+ * route in its member's second term, and leaves the locks of steps in a split held.
+ */
 final class PooledExchangesWarning {
 
     private static final Risk RISK = new Risk(

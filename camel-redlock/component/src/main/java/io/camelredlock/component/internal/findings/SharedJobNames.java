@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.apache.camel.Route;
 import org.apache.camel.processor.SetHeaderProcessor;
 
-/** Finds a job whose name another scheduler uses in a {@code oncePerTick} step of its own, as after a route was copied. */
+/**
+ * Finds a job whose name another scheduler uses in a {@code oncePerTick} step of its own, as after a route was copied.
+ * Both then count as one job, so only one of them runs when both are due.
+ */
 final class SharedJobNames {
 
     private static final StepSearch RENAMES =

@@ -22,7 +22,10 @@ import org.apache.camel.processor.OnCompletionProcessor;
 import org.apache.camel.spi.ShutdownAware;
 import org.apache.camel.util.StringHelper;
 
-/** Finds the work of a clustered route for which a change of leader does not wait: that in a queue, and in a parallel completion. */
+/**
+ * Finds the work of a clustered route for which a change of leader does not wait: that in a queue, and in a parallel
+ * completion. Such work may fail half done, or run beside that of the next leader.
+ */
 final class WorkLeftBehind {
 
     private static final String WAITS = "set waitForTaskToComplete=Always&timeout=0 on the send";
