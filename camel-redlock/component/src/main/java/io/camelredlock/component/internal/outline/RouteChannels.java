@@ -16,7 +16,10 @@ import org.apache.camel.processor.aggregate.AggregateProcessor;
 import org.apache.camel.spi.InternalProcessor;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the channels of a route. Camel puts one around each step, outside the step's error handler and interceptors. */
+/**
+ * Finds the channels of a route. Camel puts one around each step, outside the step's error handler and interceptors. So
+ * only a check on the channel sees that the stopped error handler of a former leader has rejected an exchange.
+ */
 public final class RouteChannels {
 
     private static final List<Class<?>> BESIDE_THE_ITEM = List.of(
