@@ -8,7 +8,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes words as one entry of a group on Redis. They are percent-encoded, so they may have any characters. */
+/**
+ * Writes the words of a {@link PauseReceipt}, or of a message of the {@link ActionRelay}, as one entry of a group on
+ * Redis, and reads them back. They are percent-encoded, so a name may have any characters, even the space that
+ * separates the words.
+ */
 final class EntryWords {
 
     private EntryWords() {}

@@ -12,8 +12,9 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 
 /**
- * Finds the {@code oncePerTick} steps of one engine in the outlines, by the names in their URIs. The engine's list of jobs would
- * not do, because it knows no routes, and no step with {@code lockName}.
+ * Finds the routes of a job, so that {@link PauseActions} can check the name that an operator gives, and warn of work
+ * that the pause does not cover. It finds the {@code oncePerTick} steps of one engine in the outlines, by the names in
+ * their URIs. The engine's list of jobs would not do, because it knows no routes, and no step with {@code lockName}.
  */
 record JobRoutes(CamelContext context, Redlock engine) {
 

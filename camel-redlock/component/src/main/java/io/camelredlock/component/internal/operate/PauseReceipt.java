@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A member's confirmation of the pauses that it obeys, and of the paused work that it still runs. Redis stores it as
+ * A member's confirmation of the pauses that it obeys, and of the paused work that it still runs. {@link PauseActions}
+ * reads the receipts of all members before it tells an operator that the work has stopped. Redis stores a receipt as
  * {@code MEMBER DIGEST NAME...}.
  *
  * @param digest stands for the pauses that hold by the member's clock

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes each change of the pauses on to this member's elections and its log, and keeps its {@link PauseReceipt} up to date.
- * A look asks the application's route controller, so other threads only trigger it. Thread-safe.
+ * Makes this member obey an operator's pauses. It passes each change of them on to the elections and the log, and keeps
+ * the member's {@link PauseReceipt} up to date, from which the operator learns that the work has stopped. A look asks
+ * the application's route controller, so other threads only trigger it. Thread-safe.
  */
 final class PauseWatch {
 

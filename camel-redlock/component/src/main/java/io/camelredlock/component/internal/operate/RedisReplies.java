@@ -4,7 +4,10 @@ package io.camelredlock.component.internal.operate;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** Waits for Redis on the thread of an operator's request. */
+/**
+ * Waits for Redis on the thread of an operator's request, because the engine replies asynchronously and the operator
+ * needs the result in the answer.
+ */
 final class RedisReplies {
 
     private RedisReplies() {}
