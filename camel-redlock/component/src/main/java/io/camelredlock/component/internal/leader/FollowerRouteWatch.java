@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the routes with a ClusteredRoutePolicy that run on a follower. That policy acts only when the leadership changes,
- * and lets anybody start its route in between. The watch stops nothing, because an operator may be forcing the route
- * through an outage. Thread-safe.
+ * Warns of a route with a ClusteredRoutePolicy that runs on a follower, where it can work beside the leader. That
+ * policy acts only when the leadership changes, and lets anybody start its route in between. The watch stops nothing,
+ * because an operator may be forcing the route through an outage. Thread-safe.
  */
 final class FollowerRouteWatch {
 

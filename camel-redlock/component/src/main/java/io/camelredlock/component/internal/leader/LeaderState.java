@@ -2,7 +2,8 @@
 package io.camelredlock.component.internal.leader;
 
 /**
- * The state of a namespace as a listener sees it. The leader is empty if unknown; the token is 0 unless this member
- * leads.
+ * The state of a namespace as a listener sees it. {@link ViewListeners} compares it with the one that it last
+ * delivered, to tell whether the listener needs a call. The leader is empty if unknown; the token is 0 unless this
+ * member leads.
  */
 record LeaderState(boolean leads, String leader, long fencingToken) {}

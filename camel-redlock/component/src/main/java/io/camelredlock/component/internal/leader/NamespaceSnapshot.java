@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A snapshot of a namespace.
+ * Who leads a namespace and who its members are, at one moment. {@link RedlockConsumer} compares two snapshots, and
+ * sends their differences as events into a route from {@code redlock:}.
  *
  * @param local the id of this member
  * @param fencingToken the token of this member's leadership

@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a namespace without competing. Uses the cluster service's election if this member takes part, and otherwise
- * an election that stays disabled. Thread-safe.
+ * Observes a namespace for a {@link RedlockConsumer}, without competing: a route that only listens must not win a
+ * leadership whose work it cannot do. Uses the cluster service's election if this member takes part, and otherwise an
+ * election that stays disabled. Thread-safe.
  */
 public final class NamespaceWatch {
 

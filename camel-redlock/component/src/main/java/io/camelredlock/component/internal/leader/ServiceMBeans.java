@@ -4,8 +4,8 @@ package io.camelredlock.component.internal.leader;
 import java.util.function.Function;
 
 /**
- * Registers the MBeans of one cluster service and of its namespaces. The factories reach the hidden constructors of
- * public types.
+ * Registers the MBeans through which operators inspect and control one cluster service and its namespaces. The
+ * factories reach the hidden constructors of public types.
  */
 record ServiceMBeans(
         ClusterViews views,

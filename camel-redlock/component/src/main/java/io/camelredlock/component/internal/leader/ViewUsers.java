@@ -7,7 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.util.function.ThrowingRunnable;
 
-/** Counts how many routes and other callers use each view of one cluster service. Thread-safe. */
+/**
+ * Counts how many routes and other callers use each view of one cluster service, so that a restart starts only the
+ * views in use. Any other could win a leadership that no route uses. Thread-safe.
+ */
 public final class ViewUsers {
 
     private final Map<CamelClusterView, Integer> users = new ConcurrentHashMap<>();
