@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.apache.camel.util.SensitiveUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Describes the error of a consumer in one line without secrets. Drivers and clients often quote their whole URL. */
+/**
+ * Describes the error of a failing consumer in one line without secrets, because operators see it in logs and reports.
+ * Drivers and clients often quote their whole URL.
+ */
 final class ErrorText {
 
     private static final String MASK = "xxxxxx";

@@ -22,8 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work of a term that the member gives up although it may never end. It tells the drain when the lease may be left
- * to expire, closes the routes that would go on consuming, and reports whether the work still runs. Thread-safe.
+ * The work of a term that the member gives up although it may never end, because a route is stuck or an operator
+ * abandons the namespace. A drain that waited for it would keep every other member from leading. This class tells the
+ * drain when the lease may be left to expire, closes the routes that would go on consuming, and reports whether the
+ * work still runs. Thread-safe.
  */
 final class HungWork {
 
