@@ -14,7 +14,8 @@ import org.apache.camel.spi.ShutdownAware;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads whether a route still has work, from the counters that Camel's shutdown uses. Thread-safe.
+ * Reads whether a route still has work, so that a drain keeps the lease until that work has ended. It reads the
+ * counters that Camel's shutdown uses. Thread-safe.
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 import org.apache.camel.Route;
 
 /**
- * The work in some routes at one moment.
+ * Whether some routes have work at one moment. A drain decides by it whether to wait, to release the lease, or to leave
+ * the lease to expire.
  *
  * @param waitsFor what keeps the first few of them busy, in words for operators
  */

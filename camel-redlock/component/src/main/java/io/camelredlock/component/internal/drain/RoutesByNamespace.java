@@ -17,8 +17,9 @@ import org.apache.camel.support.LifecycleStrategySupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The routes of a context by namespace. A search of all routes for each namespace would make a start, a stop and a move
- * grow with the square of the partitions. Thread-safe.
+ * An index of a context's routes by namespace, in which a drain or a leader's watch finds the routes that it must look
+ * at. A search of all routes for each namespace would make a start, a stop and a move grow with the square of the
+ * partitions. Thread-safe.
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
