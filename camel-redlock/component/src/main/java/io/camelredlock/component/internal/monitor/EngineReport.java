@@ -3,7 +3,10 @@ package io.camelredlock.component.internal.monitor;
 
 import java.util.Map;
 
-/** A snapshot of an engine and its owner, for operators. Contains no secrets. */
+/**
+ * A snapshot of an engine and its owner, for operators. It lets the health check and the other reports treat a cluster
+ * service and a component alike. Contains no secrets.
+ */
 public interface EngineReport {
 
     EngineState engine();

@@ -9,12 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A snapshot of an engine, for operators. Contains no secrets.
+ * Whether an engine can grant locks now, and if not, why. It is the part of each {@link EngineReport} that tells
+ * operators about the nodes. Contains no secrets.
  *
  * @param nodes the state of each node: {@code ok}, or the reason why it does not vote
  * @param takeoverWait the wait of a lock that is requested now, if any
  * @param takeoverPending how many callers gave up because such a wait was longer than their timeout
- * @param failover whether a leader would keep its term if the only node failed over now; empty with several nodes and in {@code classic}
+ * @param failover whether a leader would keep its term if the only node failed over now; empty with several nodes and
+ *     in {@code classic}
  */
 public record EngineState(
         String member,

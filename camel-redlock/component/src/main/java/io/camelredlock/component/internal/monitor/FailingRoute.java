@@ -7,7 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A route of the leader whose consumer gets nothing from its source.
+ * A route of the leader whose consumer gets nothing from its source. The {@link NamespaceReport} lists it, so that
+ * operators see why a namespace has a leader and yet does no work.
  *
  * @param since when this member saw the first sign, in its present term
  * @param error the latest sign, without secrets

@@ -4,7 +4,10 @@ package io.camelredlock.component.internal.monitor;
 import io.camelredlock.component.internal.options.OptionValues;
 import org.jspecify.annotations.Nullable;
 
-/** The values of the option {@code healthCheckMode}. */
+/**
+ * The values of the option {@code healthCheckMode}, which chooses when the {@link RedlockHealthCheck} reports DOWN, and
+ * so whether an outage of Redis takes a member out of the load balancer.
+ */
 public enum HealthCheckMode {
     readiness,
     detailsOnly,

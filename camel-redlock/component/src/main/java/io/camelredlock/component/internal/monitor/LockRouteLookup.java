@@ -8,7 +8,10 @@ import java.util.function.Function;
 import org.apache.camel.CamelContext;
 import org.apache.camel.ExtendedCamelContext;
 
-/** Finds the route that took a lock. Only components know routes, and several may share one engine. Thread-safe. */
+/**
+ * Finds the route that took a lock, so that the {@link HeldLocksReport} can show an operator where a lock is stuck.
+ * Only components know routes, and several may share one engine. Thread-safe.
+ */
 public final class LockRouteLookup {
 
     private final Map<Object, Function<String, Optional<String>>> components = new ConcurrentHashMap<>();

@@ -11,7 +11,10 @@ import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedOperation;
 import org.apache.camel.api.management.ManagedResource;
 
-/** The MBean of the locks of one engine. It uses only types of the JDK, which every JMX client has. Thread-safe. */
+/**
+ * The MBean through which an operator sees the locks and jobs of one engine, frees a stuck lock, or runs a tick again.
+ * It uses only types of the JDK, which every JMX client has. Thread-safe.
+ */
 @ManagedResource(description = "Locks of a Redlock engine")
 public final class ManagedLocks {
 

@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A pause, as operators see it. */
+/**
+ * Describes a pause for the log and the reports, so that an operator sees who has stopped a namespace or job, why, and
+ * until when.
+ */
 public record PauseReport(Pause pause) {
 
     public Map<String, Object> asMap() {

@@ -7,7 +7,11 @@ import io.camelredlock.core.TakeoverDelay;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
-/** Notices when a new engine could first be granted a free lock, for {@code healthCheckMode=startup}. Thread-safe. */
+/**
+ * Notices when a new engine could first be granted a free lock. With {@code healthCheckMode=startup}, the health check
+ * reports DOWN until then, so that the load balancer sends the member no requests that would only wait or fail.
+ * Thread-safe.
+ */
 final class StartupReadiness {
 
     /**
