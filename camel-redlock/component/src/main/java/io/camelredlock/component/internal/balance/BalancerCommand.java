@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
-/** The balancer's order to this member for one namespace. */
+/**
+ * The balancer's order to this member's election of one namespace. The {@link Balancer} cannot appoint a leader, so it
+ * spreads the namespaces by telling its member where to compete.
+ */
 public enum BalancerCommand {
     COMPETE,
     /** Finish the work and hand the leadership over. */

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One member's view of its group. Its view of the others may be out of date.
+ * What one member knows of its {@link BalancingGroup}. From this the {@link BalancePlan} works out which namespaces the
+ * member takes and gives up. Its view of the others may be out of date.
  *
  * @param namespaces the number of namespaces
  * @param observed the leaders that this member has seen in the elections, who need not belong to the group

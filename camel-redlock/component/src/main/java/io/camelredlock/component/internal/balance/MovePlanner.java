@@ -11,7 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 
-/** Decides when one member acts on its {@link BalancePlan}. The caller supplies the time. Not thread-safe. */
+/**
+ * Decides when one member acts on its {@link BalancePlan}. Each move interrupts the work of a namespace, so the member
+ * waits until the group has been calm, limits the moves that run at once, and stops when nobody takes what it gives up.
+ * The caller supplies the time. Not thread-safe.
+ */
 final class MovePlanner {
 
     /**

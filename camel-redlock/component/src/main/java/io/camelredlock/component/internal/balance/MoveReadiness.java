@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
-/** How ready a namespace of this member is to move. The readiest comes first. */
+/**
+ * How ready a namespace of this member is to move to another. The readiest comes first, so that the {@link MovePlanner}
+ * hands over an idle namespace before it interrupts a busy one.
+ */
 public enum MoveReadiness {
     /** Its move has begun. */
     MOVING,

@@ -28,7 +28,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Adds one route per partition from its route template. The id of the route is {@code TEMPLATE-NAME}. */
+/**
+ * Adds one route per partition from its route template, for the option {@code partitions}. A partition is a share of
+ * one source, and with a namespace for each, several members can work on that source at once. The id of the route is
+ * {@code TEMPLATE-NAME}.
+ */
 public final class PartitionRoutes extends LifecycleStrategySupport {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRoutes.class);

@@ -12,7 +12,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads the option {@code partitions}. */
+/**
+ * Reads the option {@code partitions}, which gives each route template a list of names or a number, so that
+ * {@link PartitionRoutes} can add one route per name. It refuses a name that would break a URI, and warns of one that
+ * looks like a mistake.
+ */
 final class PartitionsOption {
 
     private static final int MOST = 10_000;

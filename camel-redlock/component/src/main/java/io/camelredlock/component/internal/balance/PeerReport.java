@@ -4,8 +4,9 @@ package io.camelredlock.component.internal.balance;
 import java.util.BitSet;
 
 /**
- * One member's report to its group. A bit stands for the namespace at that position in the group's sorted list. Nobody
- * changes the sets.
+ * One member's report to its {@link BalancingGroup}, from which the others learn its weight and what it leads, and so
+ * work out their own shares. A bit stands for the namespace at that position in the group's sorted list. Nobody changes
+ * the sets.
  *
  * @param declines the namespaces for which the member cannot compete, for example because an operator disabled them
  */

@@ -6,7 +6,10 @@ import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import java.time.Duration;
 
-/** Tells whether a leadership that is won now begins with a takeover wait. */
+/**
+ * Tells whether a leadership that is won now begins with a takeover wait. Nobody works on a namespace during that wait,
+ * so the balancer and a failing leader put off a hand-over, and reports do not yet name the winner.
+ */
 public final class TakeoverWaitForecast {
 
     private TakeoverWaitForecast() {}
