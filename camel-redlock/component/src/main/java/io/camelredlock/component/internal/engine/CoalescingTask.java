@@ -10,7 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a task after each signal, one run at a time. Signals that arrive during a run cause one more run. Thread-safe.
+ * Runs a task after each signal, one run at a time. Signals that arrive during a run cause one more run. So a timer or
+ * a stream of changes can trigger a task that may block, such as the call of a listener, and no queue of runs builds
+ * up. Thread-safe.
  */
 public final class CoalescingTask {
 

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The scheduled jobs on one engine, for its meters and its operators. Thread-safe. */
+/**
+ * Lists the scheduled jobs on one engine, whether a route or a method declares them, so that meters can show each job,
+ * and an operator can find it by name to pause it or run it again. Thread-safe.
+ */
 public final class JobRegistry {
 
     /** The owner of the jobs of routes. Several routes may share a job on purpose. */
