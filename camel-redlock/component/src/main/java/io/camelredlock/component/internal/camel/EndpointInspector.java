@@ -13,9 +13,10 @@ import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the kind and the options of an endpoint, also behind {@code master:}, without the classes of its component,
- * which the application may lack. A caller must treat an unknown kind or option on the safe side, and pin the names
- * that it uses in a test.
+ * Reads the kind and the options of an endpoint, for the findings and features that treat some sources differently,
+ * such as files or cron schedules. It also reads behind {@code master:}, and needs no class of the endpoint's
+ * component, which the application may lack. A caller must treat an unknown kind or option on the safe side, and pin
+ * the names that it uses in a test.
  */
 public final class EndpointInspector {
 

@@ -8,7 +8,11 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Route;
 import org.apache.camel.support.ExchangeHelper;
 
-/** Recognises the steps of error handlers and of onCompletion by the marks that Camel leaves on the exchange. */
+/**
+ * Recognises the steps of error handlers and of onCompletion by the properties that Camel leaves on the exchange. The
+ * checks that fail an exchange after a lost lock or an ended term must let such steps run, or the route could not
+ * handle that very failure.
+ */
 public final class ErrorHandlerDetection {
 
     /**

@@ -4,7 +4,11 @@ package io.camelredlock.component.internal.camel;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 
-/** Tells the kinds of copies of an exchange apart by the marks that Camel leaves on them. */
+/**
+ * Tells the kinds of copies of an exchange apart by the properties that Camel leaves on them. The locks need that,
+ * because a copy that its original waits for, such as a part of a split, may work under the original's lock, whereas a
+ * wire tap's copy runs on its own.
+ */
 public final class ExchangeCopyKinds {
 
     private ExchangeCopyKinds() {}

@@ -10,9 +10,10 @@ import org.apache.camel.spi.ShutdownPrepared;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers whether Camel is stopping a route. The state of the consumer does not tell: a throttling policy suspends it
- * too, or stops it if it cannot be suspended, and a deferred consumer runs until the last exchange has ended. Only the
- * services of a route hear of a stop before Camel waits for the exchanges, so each route gets one that listens.
+ * Answers whether Camel is stopping a route, so that we do not restart its consumer, or keep its exchanges waiting,
+ * during that stop. The state of the consumer does not tell: a throttling policy suspends it too, or stops it if it
+ * cannot be suspended, and a deferred consumer runs until the last exchange has ended. Only the services of a route
+ * hear of a stop before Camel waits for the exchanges, so each route gets one that listens.
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
