@@ -4,7 +4,10 @@ package io.camelredlock.component.internal.options;
 import java.util.Optional;
 import org.apache.camel.CamelContext;
 
-/** Reads properties that may be unset, whichever options Camel's properties component has. */
+/**
+ * Reads a property that the application may have left unset, such as Spring's shutdown timeout. Depending on the
+ * options of its properties component, Camel would otherwise refuse a fallback, or return the placeholder as the value.
+ */
 public final class ContextProperties {
 
     private ContextProperties() {}

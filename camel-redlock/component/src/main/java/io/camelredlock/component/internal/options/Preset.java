@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The values of the option {@code preset}.
+ * The values of the option {@code preset}, which saves the user from choosing several options that must fit each other.
+ * {@code failover} supplies those for one Redis with a replica.
  *
- * <p>A preset only fills the options that the user has left unset, and does so when the engine reads them, so the order of the options
- * does not matter. The ttl is the exception: its getter cannot return null, so {@link RedlockConfiguration#getTtl} applies the preset itself.
+ * <p>A preset only fills the options that the user has left unset, and does so when the engine reads them, so the order
+ * of the options does not matter. The ttl is the exception: its getter cannot return null, so
+ * {@link RedlockConfiguration#getTtl} applies the preset itself.
  */
 public enum Preset {
     failover;
