@@ -9,7 +9,11 @@ import org.apache.camel.RuntimeCamelException;
 import org.apache.camel.support.service.BaseService;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster service or component behind the starter's {@link Redlock} bean. It opens a new engine at each restart of Camel. Thread-safe. */
+/**
+ * Remembers the cluster service or component behind the starter's {@link Redlock} bean. That owner opens a new engine
+ * at each restart of Camel, while the bean stays the closed one, so the annotations get the latest engine here.
+ * Thread-safe.
+ */
 public final class EngineOwner {
 
     private volatile @Nullable Opened opened;

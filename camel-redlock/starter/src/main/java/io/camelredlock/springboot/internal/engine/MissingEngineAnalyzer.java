@@ -8,7 +8,10 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.annotation.Order;
 
-/** Names the properties that create the engine. It comes before Spring Boot's own analyzer, which advises defining a bean. */
+/**
+ * Explains a start that fails because a bean needs the engine and there is none: it names the properties that create
+ * the engine. It comes before Spring Boot's own analyzer, which advises defining a bean.
+ */
 @Order(0)
 final class MissingEngineAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
 
