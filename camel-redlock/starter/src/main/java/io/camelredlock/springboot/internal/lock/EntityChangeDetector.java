@@ -16,10 +16,12 @@ import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether the application changes an entity from now on. It only reads, and loads nothing.
+ * Tells whether the application changes a Hibernate entity from now on. {@link StaleReadWarning} asks, because a change
+ * to an entity that was loaded before the lock can overwrite another holder's update. It only reads, and loads nothing.
  *
- * <p>Hibernate keeps an entry for each entity, with the state that it last read or wrote. A flush gives the entry a new array for that
- * state, and a refresh gives the entity a new entry. So the old entry and its old array are all the memory that we need.
+ * <p>Hibernate keeps an entry for each entity, with the state that it last read or wrote. A flush gives the entry a new
+ * array for that state, and a refresh gives the entity a new entry. So the old entry and its old array are all the
+ * memory that we need.
  */
 final class EntityChangeDetector implements ThreadDatabaseResources.Entity {
 

@@ -8,7 +8,10 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** Names the property that cures a failed start in this application. */
+/**
+ * Words the advice for a start that {@code @WithLock} fails, because its ttl is too long or Spring makes no proxies.
+ * The cure depends on how the application is set up, so this class finds the property that the user must change.
+ */
 record StartFailureAdvice(ListableBeanFactory beans, Environment environment) {
 
     private static final String SERVICE = "camel.cluster.redlock.";

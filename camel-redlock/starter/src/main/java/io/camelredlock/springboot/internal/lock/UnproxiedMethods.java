@@ -14,7 +14,10 @@ import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 
-/** Knows the methods that Spring calls on the bean itself and not on its proxy, so that they take no lock. */
+/**
+ * Knows the methods that Spring calls on the bean itself and not on its proxy, such as init and destroy methods.
+ * {@code @WithLock} takes no lock in such a call, so {@link WithLockScanner} warns of them.
+ */
 record UnproxiedMethods(Class<?> bean, AbstractBeanDefinition definition) {
 
     private static final String AT_THE_START =

@@ -12,7 +12,10 @@ import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
-/** Warns once of a caller's transaction whose commit Spring will not report. It needs neither JMS nor JTA. Thread-safe. */
+/**
+ * Warns once of a caller's transaction whose commit Spring will not report, because the lock of {@code @WithLock} may
+ * then end before that commit. It needs neither JMS nor JTA on the class path. Thread-safe.
+ */
 final class UnreportedTransactionWarning {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnreportedTransactionWarning.class);
