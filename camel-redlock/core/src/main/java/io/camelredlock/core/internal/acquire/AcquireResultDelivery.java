@@ -12,7 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Hands the result of an acquisition to its caller, and ends the acquisition if the caller leaves. Thread-safe. */
+/**
+ * Hands the result of an acquisition to its caller, which blocks or takes a future. If the caller is interrupted or
+ * cancels, it ends the acquisition, which could otherwise win a lease that nobody releases. Thread-safe.
+ */
 public record AcquireResultDelivery(AcquisitionStarter registry, UserCallbacks callbacks, Duration nodeTimeout) {
 
     /** Waits for the result and ignores interrupts. Use it only for a request that does not wait for the lock. */

@@ -24,8 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the grants of one resource from every node that answers (S-R6). It first inspects the grants and then removes only
- * those, so that a command that arrives late cannot remove the next holder.
+ * Frees a resource for an operator, whoever holds it, by removing its grants from every node that answers (S-R6). It
+ * first inspects the grants and then removes only those, so that a command that arrives late cannot remove the next
+ * holder.
  */
 public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
 

@@ -16,7 +16,10 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks the nodes who holds a resource, without trying to acquire it. Stateless. */
+/**
+ * Asks the nodes who holds a resource, without trying to acquire it. A member that does not compete learns the leader
+ * this way, and a scheduled job learns whether some member is running it. Stateless.
+ */
 public final class InspectRound {
 
     private InspectRound() {}

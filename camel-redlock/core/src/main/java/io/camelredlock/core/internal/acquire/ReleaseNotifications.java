@@ -16,7 +16,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
 
-/** Passes the notifications of the nodes on to the subscribers. Thread-safe. */
+/**
+ * Passes the nodes' notifications on to those in this engine that wait for them. So a waiter tries again as soon as its
+ * lock is released or a node is back, and the member list is read when it changes. Thread-safe.
+ */
 public final class ReleaseNotifications implements NodeListener {
 
     /** Receives notifications on the threads of the nodes; see {@link NodeListener}. */
