@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Names a grant for operators by the first digits of the SHA-1 of its token. A node on which lost keys were restored
+ * Names a grant for operators by the first digits of the SHA-1 of its token. An operator passes that name to a forced
+ * release, so that it cannot hit a later holder. The token itself stays secret. A node on which lost keys were restored
  * has a token of its own (S-H), so a name may have several such parts. Stateless.
  */
 public final class GrantIds {

@@ -23,8 +23,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Collects the names of locks from the nodes page by page, and then asks who holds them. A lock has keys on a quorum, so the pages
- * of any quorum contain it. It blocks the caller's thread, and serves one call.
+ * Lists the locks of all members for an operator. It collects their names from the nodes page by page, and then asks
+ * who holds them. A lock has keys on a quorum, so the pages of any quorum contain it. It blocks the caller's thread,
+ * and serves one call.
  */
 public final class LockScan {
 
