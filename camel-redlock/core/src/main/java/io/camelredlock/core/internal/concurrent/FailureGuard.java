@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the failure of one task from stopping the thread or the loop that runs it. Stateless. */
+/**
+ * Runs a task and logs what it throws. The engine's timers, listeners and steps share threads and loops, so one failure
+ * would otherwise stop the tasks behind it, or vanish in a future that nobody reads. Stateless.
+ */
 public final class FailureGuard {
 
     private static final Logger LOG = LoggerFactory.getLogger(FailureGuard.class);
