@@ -5,7 +5,10 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.time.LeaseValidity;
 import java.time.Duration;
 
-/** The safety margins for clocks that run at different rates (S-L2). Stateless. */
+/**
+ * The safety margins for clocks that run at different rates (S-L2). A holder stops using its lease shortly before the
+ * ttl ends, because a node with a faster clock expires the keys early. Stateless.
+ */
 public final class ClockDriftMargins {
 
     private ClockDriftMargins() {}

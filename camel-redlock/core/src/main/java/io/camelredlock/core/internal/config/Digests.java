@@ -5,7 +5,10 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Computes the hashes that name keys and grants. Stateless. */
+/**
+ * Computes the hashes that stand in for a text: for a key of work that does not fit into a name on Redis, and for a
+ * secret token in what operators see. Stateless.
+ */
 public final class Digests {
 
     private Digests() {}

@@ -4,7 +4,10 @@ package io.camelredlock.core.internal.config;
 import io.camelredlock.core.RedlockOptions;
 import java.time.Duration;
 
-/** The checks that options share. Each message names the option, its value and the rule. */
+/**
+ * The checks that options and requests share, so that all of them refuse a bad value in the same words. Each message
+ * names the option, its value and the rule.
+ */
 public final class OptionRules {
 
     private OptionRules() {}
