@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One member's attempts to become leader, or to find out who leads. Confined to the serial executor of the election. */
+/**
+ * One member's attempts to become leader, or to find out who leads. An election starts one while this member does not
+ * lead, and ends it when the member stops or changes between competing and observing. The result of an ended campaign
+ * is ignored, so a late win makes no leader. Confined to the serial executor of the election.
+ */
 public final class Campaign {
 
     private static final Logger LOG = LoggerFactory.getLogger(Campaign.class);

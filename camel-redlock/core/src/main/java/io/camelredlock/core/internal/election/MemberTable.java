@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The members that each node listed last. If no node answers any more, the entries stay until they expire. Not
- * thread-safe.
+ * The members that each node listed last, from which the engine answers who is in the cluster without asking Redis. A
+ * member counts if any node lists it. If no node answers any more, the entries stay until they expire. Not thread-safe.
  */
 public final class MemberTable {
 
