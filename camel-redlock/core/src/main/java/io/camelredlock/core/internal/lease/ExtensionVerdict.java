@@ -7,7 +7,8 @@ import io.camelredlock.core.internal.round.Votes;
 import java.util.BitSet;
 
 /**
- * Counts the votes of an extension (S-E2). Pure.
+ * Counts the votes of an extension or a verification, and tells its round whether the lease is confirmed, lost or still
+ * undecided (S-E2). Pure.
  *
  * @param full the nodes whose votes counted when the round started
  * @param quorum how many of them must agree

@@ -15,9 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores the keys of a lease on nodes that lost them (S-H). Each such node gets a fresh token, so that an old value
- * that reappears never counts, and its vote counts only after a later round. Confined to the serial executor of the
- * lease.
+ * Restores the keys of a lease on nodes that lost them (S-H). Otherwise nodes that restart one after the other would
+ * cost a long lease its quorum. Each such node gets a fresh token, so that an old value that reappears never counts,
+ * and its vote counts only after a later round. Confined to the serial executor of the lease.
  */
 final class Healer {
 

@@ -7,7 +7,7 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Loss;
 import java.util.Optional;
 
-/** The abort signal of one lease. */
+/** Shows one lease as an {@link AbortSignal}, by which work learns that the lease has ended and that it should stop. */
 public final class LeaseSignal implements AbortSignal {
 
     private final Lease lease;
