@@ -10,9 +10,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
- * Repairs a mark, the record of finished work, during a read (S-W4). A mark holds a number that only rises. This class
- * copies the highest one to each node that answers with less or with none, also after the read has returned. Confined
- * to the round's serial executor.
+ * Repairs a mark, the record of finished work, during a read (S-W4). Otherwise the nodes could lose the mark one after
+ * the other, and the work would run again. A mark holds a number that only rises. This class copies the highest one to
+ * each node that answers with less or with none, also after the read has returned. Confined to the round's serial
+ * executor.
  */
 final class MarkRepair implements Round.Handler {
 

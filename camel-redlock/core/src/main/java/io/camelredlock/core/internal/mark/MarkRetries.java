@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** Repeats rounds that found no quorum, until their time is up or the engine closes. Thread-safe. */
+/**
+ * Repeats a round on marks or pauses that found no quorum, until its time is up or the engine closes. So a short outage
+ * does not fail the caller, or leave finished work without its mark. Thread-safe.
+ */
 public final class MarkRetries {
 
     private final Timers timers;
