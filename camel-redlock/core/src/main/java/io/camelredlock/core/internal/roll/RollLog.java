@@ -8,7 +8,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the end of each {@link RollCall}, and once what delays it. Thread-safe. */
+/**
+ * Tells operators why this member takes no locks during a {@link RollCall}: it logs once what delays the roll call, and
+ * then its end. Thread-safe.
+ */
 final class RollLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(RollLog.class);
