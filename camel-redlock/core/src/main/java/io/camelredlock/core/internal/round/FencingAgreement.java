@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The fencing tokens that follow from a round of grants (S-F2). Pure.
+ * The fencing tokens that follow from a round of grants (S-F2). The nodes count separately, so this tells an attempt
+ * whether a quorum agrees already, or a {@link FencingRound} must raise some counters first. Pure.
  *
  * @param tokens for each resource the highest counter among the counted nodes; empty without fencing
  * @param settled the counted nodes whose counters equal {@code tokens}

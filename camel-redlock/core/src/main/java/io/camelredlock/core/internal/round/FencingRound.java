@@ -13,8 +13,9 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a quorum to the same fencing tokens (S-F2, S-F3). It raises the counted nodes whose counters are lower, and counts them
- * only if they then have exactly the highest. Stateless.
+ * Brings a quorum to the same fencing tokens before a holder gets them (S-F2, S-F3). The next holder's quorum then
+ * includes a node that has counted that far, which keeps the tokens rising. It raises the counted nodes whose counters
+ * are lower, and counts them only if they then have exactly the highest. Stateless.
  */
 public final class FencingRound {
 

@@ -8,7 +8,10 @@ import io.camelredlock.core.internal.config.Quorum;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Builds the exception for a round without a quorum. Stateless. */
+/**
+ * Builds the exception for a round without a quorum. Its message lists the nodes' answers, so that an operator sees
+ * which node failed and why. Stateless.
+ */
 public final class QuorumFailure {
 
     private QuorumFailure() {}
