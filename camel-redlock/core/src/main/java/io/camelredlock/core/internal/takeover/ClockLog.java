@@ -5,7 +5,10 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs problems with one node's clock: steps at most once a minute, a wrong time when it begins and ends. Thread-safe. */
+/**
+ * Tells operators of problems with one node's clock, which can delay new holders or keep the node out of new locks. It
+ * logs steps at most once a minute, and a wrong time when it begins and ends. Thread-safe.
+ */
 final class ClockLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockLog.class);

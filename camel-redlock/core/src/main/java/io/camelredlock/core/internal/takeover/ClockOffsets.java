@@ -3,7 +3,10 @@ package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.ClockSample;
 
-/** Bounds the offset between a node's clock and ours (S-T4). Stateless. */
+/**
+ * Bounds the offset between a node's clock and ours, to detect a step that may have expired keys early (S-T4). Only
+ * bounds are known, because the node read its clock at some time between our command and its reply. Stateless.
+ */
 final class ClockOffsets {
 
     private ClockOffsets() {}
