@@ -5,7 +5,11 @@ import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import org.jspecify.annotations.Nullable;
 
-/** A resettable timer. It is confined to a serial executor, and runs its step there. */
+/**
+ * A timer with at most one pending step, for deadlines that keep moving, such as the next extension of a lease. A step
+ * that was replaced or cancelled never runs, even if its timer has already fired. It is confined to a serial executor,
+ * and runs its step there.
+ */
 public final class ResettableTimer {
 
     private final Timers timers;

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loses no timer. If the underlying scheduler fails for lack of threads or memory, this one retries at once and again
- * with each later timer. Thread-safe.
+ * Makes sure that no timer of the engine is lost, because a lost one could leave a lease unextended or its loss
+ * unreported. If the underlying scheduler fails for lack of threads or memory, this one retries at once and again with
+ * each later timer. Thread-safe.
  */
 public final class RetryingScheduler implements Scheduler {
 

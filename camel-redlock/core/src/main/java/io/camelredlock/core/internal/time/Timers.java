@@ -7,7 +7,10 @@ import io.camelredlock.core.Ticker;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.random.RandomGenerator;
 
-/** The clock of an engine, its timers, and the jitter that it adds to pauses. All times are nanoseconds. Thread-safe. */
+/**
+ * The clock of an engine, its timers, and the jitter that it adds to pauses. All three come from outside, so that a
+ * simulation can run the real engine and replay it. All times are nanoseconds. Thread-safe.
+ */
 public final class Timers {
 
     private final Ticker ticker;
