@@ -4,7 +4,10 @@ package io.camelredlock.jedis.internal.connection;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 
-/** Exponential backoff with jitter between attempts to connect. */
+/**
+ * Lengthens the pause between attempts to connect, with jitter, so that members do not flood a server that is down or
+ * has just come back.
+ */
 public final class Backoff {
 
     private static final long FIRST_NANOS = Duration.ofMillis(50).toNanos();

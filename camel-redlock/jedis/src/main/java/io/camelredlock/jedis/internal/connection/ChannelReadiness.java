@@ -7,7 +7,10 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 
-/** Waits until a channel is ready for one kind of operation. One thread waits, any thread may wake it or close the selector. */
+/**
+ * Lets {@link ChannelSocket} wait, with a time limit, until its non-blocking channel can connect, read or write. One
+ * thread waits, any thread may wake it or close the selector.
+ */
 public final class ChannelReadiness {
 
     private final Selector selector;

@@ -18,7 +18,10 @@ import javax.net.ssl.SSLException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Explains to an operator why a connection failed. */
+/**
+ * Explains to an operator why a connection failed. The exceptions of Jedis and the JDK often hide the cause, such as a
+ * server that expects TLS or a refused certificate, so it adds advice for those.
+ */
 public final class ConnectionFailureText {
 
     private static final String CLOSED = "it closed the connection";

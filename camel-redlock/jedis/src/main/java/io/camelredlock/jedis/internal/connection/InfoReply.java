@@ -3,7 +3,10 @@ package io.camelredlock.jedis.internal.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** The fields of one or several INFO replies. Immutable. */
+/**
+ * The fields of one or several replies to Redis' INFO. The checks of a server read from them whether it is a master,
+ * and whether it has restarted or evicted keys. Immutable.
+ */
 public final class InfoReply {
 
     /** No fields. */

@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repeats a task that may block, on a thread of its own. Safe for use by several threads. */
+/**
+ * Repeats a task that may block, on a thread of its own. It asks the Sentinels, the cluster nodes and the user's
+ * provider of credentials, so that no thread that sends commands has to poll them. Safe for use by several threads.
+ */
 public final class Poller {
 
     private static final Logger LOG = LoggerFactory.getLogger(Poller.class);

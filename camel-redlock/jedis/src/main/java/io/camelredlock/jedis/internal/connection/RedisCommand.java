@@ -4,7 +4,7 @@ package io.camelredlock.jedis.internal.connection;
 import java.nio.charset.StandardCharsets;
 import redis.clients.jedis.commands.ProtocolCommand;
 
-/** The commands that the client sends. The scripts call further ones. */
+/** The Redis commands that this module sends itself, in the form that Jedis takes. The scripts call further ones. */
 public enum RedisCommand implements ProtocolCommand {
     AUTH,
     CLIENT,
