@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Calls the engine from the threads of one node, one callback at a time, and catches what a callback throws. Thread-safe. */
+/**
+ * Passes a node's answers and notifications to the engine, one callback at a time. It catches what a callback throws,
+ * which would otherwise break off the loop of the node's thread. Thread-safe.
+ */
 public final class EngineNotifier {
 
     private static final Logger LOG = LoggerFactory.getLogger(EngineNotifier.class);

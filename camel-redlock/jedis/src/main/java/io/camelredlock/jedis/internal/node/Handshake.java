@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Opens the connections of one node. The first commands take one round trip together. */
+/**
+ * Prepares each new connection of one node: it logs in, and for commands also selects the database, reads the INFO that
+ * shows whether the server may vote, and loads the scripts. The first commands take one round trip together.
+ */
 public final class Handshake {
 
     private final CredentialsSource credentials;

@@ -11,7 +11,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Releases that a node may have missed (S-C3). Each is kept until its keys have expired. Safe for use by several threads. */
+/**
+ * Keeps the releases that a node may have missed, to send them again when it is back (S-C3). Otherwise their keys would
+ * turn other members away for up to a ttl. Each is kept until its keys have expired. Safe for use by several threads.
+ */
 final class PendingReleases {
 
     /** A release and the time at which its keys expire. */

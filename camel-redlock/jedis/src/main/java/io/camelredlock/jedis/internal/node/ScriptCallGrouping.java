@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 
-/** Sorts the commands of one write into as few script calls as the order of each lock allows (S-C1). */
+/**
+ * Sorts the commands of one write into as few script calls as the order of each lock allows (S-C1), because each call
+ * costs Redis time beyond that of its commands.
+ */
 public final class ScriptCallGrouping {
 
     /** A node serves no other client while a script runs; this many commands take it less than a millisecond. */

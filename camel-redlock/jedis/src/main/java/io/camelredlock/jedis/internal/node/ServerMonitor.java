@@ -11,7 +11,11 @@ import io.camelredlock.jedis.internal.data.DataLossCheck;
 import io.camelredlock.jedis.internal.topology.MasterLocator.Binding;
 import java.util.Optional;
 
-/** Checks the server behind one connection, and decides whether it may vote. Confined to the node's thread. */
+/**
+ * Checks the server behind one connection, at first and then periodically, and decides whether it may vote. The
+ * connection alone does not show that its server has become a replica or is still loading its data. Confined to the
+ * node's thread.
+ */
 final class ServerMonitor {
 
     private final NodeParts parts;
