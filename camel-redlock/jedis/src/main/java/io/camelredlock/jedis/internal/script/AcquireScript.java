@@ -8,7 +8,10 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
 import java.util.List;
 
-/** Takes free resources. */
+/**
+ * The call of {@code acquire.lua}, by which an attempt asks one node for its grant: the script sets the keys of the
+ * resources if they are free.
+ */
 final class AcquireScript extends GrantingScript {
 
     private static final String NEW = " new";

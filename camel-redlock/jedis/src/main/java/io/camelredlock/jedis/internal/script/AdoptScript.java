@@ -4,7 +4,10 @@ package io.camelredlock.jedis.internal.script;
 import io.camelredlock.core.Answer;
 import java.util.List;
 
-/** Transfers a lease to a new token. */
+/**
+ * The call of {@code adopt.lua}, by which a process takes over a lease that another has handed to it. The script swaps
+ * the giver's token for a new one, so the lock is never free in between.
+ */
 final class AdoptScript extends GrantingScript {
 
     AdoptScript() {

@@ -10,7 +10,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Derives the default {@code clusterId} from the list of nodes (S-N3). Stateless. */
+/**
+ * Derives the default {@code clusterId} from the list of nodes (S-N3). The nodes refuse a member with another id,
+ * because members with different lists could each reach a quorum of their own. Stateless.
+ */
 public final class ClusterId {
 
     private ClusterId() {}

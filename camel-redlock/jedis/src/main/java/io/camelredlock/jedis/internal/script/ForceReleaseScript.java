@@ -7,7 +7,10 @@ import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import java.util.List;
 
-/** Deletes grants for an operator. */
+/**
+ * The call of {@code force.lua}, by which an operator frees a stuck lock: the script deletes a grant without the
+ * holder's token.
+ */
 final class ForceReleaseScript extends VerbScript {
 
     ForceReleaseScript() {

@@ -10,7 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The arguments and the reply of {@code terms.lua}, on which all verbs that write a grant build. */
+/**
+ * The base of the scripts that write a grant, such as those that acquire, extend or adopt a lease. They all build on
+ * {@code terms.lua}, so this class writes the ttl, the member and the fencing numbers for them, and reads the fencing
+ * counters from the reply.
+ */
 abstract class GrantingScript extends VerbScript {
 
     private static final long TOKENS_PER_MILLI = 1024;

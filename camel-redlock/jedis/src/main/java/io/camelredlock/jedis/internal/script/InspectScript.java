@@ -6,7 +6,10 @@ import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Outcome;
 import java.util.List;
 
-/** Reads the holder of a resource. */
+/**
+ * The call of {@code inspect.lua}, which reads the holder of a resource and takes nothing. It serves operators,
+ * scheduled jobs, and members that only observe an election.
+ */
 final class InspectScript extends VerbScript {
 
     InspectScript() {

@@ -13,7 +13,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads one page of the names of locks. */
+/**
+ * The call of {@code list.lua}, which reads one page of the names of locks for an operator's list. Redis serves nobody
+ * else during a script, so no call reads them all.
+ */
 final class ListLocksScript extends VerbScript {
 
     ListLocksScript() {

@@ -7,7 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
-/** Builds the calls of the scripts that maintain the node's own keys. No command of the engine triggers them. Immutable. */
+/**
+ * Builds the calls of the scripts that maintain the node's own keys, by which members notice that a server has lost
+ * data, or that their settings differ. No command of the engine triggers them. Immutable.
+ */
 public final class MaintenanceCalls {
 
     private static final Scripts.Script UNUSED = Scripts.load("unused");

@@ -9,7 +9,10 @@ import io.camelredlock.core.Resource;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Updates and reads the list of all members, or that of a group. Each command gets a call of its own. */
+/**
+ * The call of {@code stand.lua}, by which a member announces itself and learns who else is running. It updates and
+ * reads the list of all members, or that of a group. Each command gets a call of its own.
+ */
 final class MemberListScript extends VerbScript {
 
     /** Milliseconds and id. Entries that other programs wrote into the set are ignored. */

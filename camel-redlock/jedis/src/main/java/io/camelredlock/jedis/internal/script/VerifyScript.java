@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-/** Checks that a token owns its resources. */
+/** The call of {@code verify.lua}, by which a holder checks that a node still has its keys, without extending them. */
 final class VerifyScript extends VerbScript {
 
     VerifyScript() {
