@@ -11,7 +11,11 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** Asks one node of a Redis Cluster which masters own our three hash slots. Confined to the thread that polls that node. */
+/**
+ * Asks one node of a Redis Cluster which masters own the three hash slots that act as our nodes.
+ * {@link ClusterWitnesses} compares the answers, so that the member follows a fail-over. Confined to the thread that
+ * polls that node.
+ */
 final class ClusterQuery implements WitnessPoller.Query<ClusterView> {
 
     private final boolean tls;

@@ -3,8 +3,9 @@ package io.camelredlock.jedis.internal.topology;
 
 /**
  * The traces that the last member left on a server, as {@code idle.lua} reports them (S-D4). They tell for how long the
- * server has been idle. The <i>fingerprint</i> is the key with the settings that all members share, and expires unless
- * they use it. Immutable.
+ * server has been idle. A master that has lost its replicas and was long idle suggests that the members used another
+ * server meanwhile, where locks may still live. The <i>fingerprint</i> is the key with the settings that all members
+ * share, and expires unless they use it. Immutable.
  *
  * @param noteAgeMillis how long ago a member recorded its settings; very long if none did, and negative if this member
  *     may not read them

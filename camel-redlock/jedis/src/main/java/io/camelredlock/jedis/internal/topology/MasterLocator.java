@@ -5,7 +5,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Finds the master of one node, and keeps checking it in the background. Safe for use by several threads. */
+/**
+ * Tells one node to which server it must connect, and when a fail-over has made its connection unsafe to use. It finds
+ * the master by a plain address, through Sentinels or in a Redis Cluster, and keeps checking it in the background. Safe
+ * for use by several threads.
+ */
 public interface MasterLocator {
 
     /** The name of the node. It does not change with a fail-over. */

@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** Follows the master that a majority of a fixed list of Sentinels names. */
+/**
+ * Finds the master of a node that Sentinels monitor, and follows its fail-overs. It takes the master that a majority of
+ * a fixed list of Sentinels names, because a single one may still name the old master.
+ */
 public final class SentinelLocator extends WitnessedLocator {
 
     private final List<WitnessPoller<SentinelView>> sentinels;

@@ -20,7 +20,11 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** Asks one Sentinel for the master of a group. Confined to the thread that polls that Sentinel. */
+/**
+ * Asks one Sentinel for the master of a group, and for what shows whether its answer counts: who it is, and which other
+ * Sentinels it knows. {@link SentinelLocator} compares the answers to follow a fail-over. Confined to the thread that
+ * polls that Sentinel.
+ */
 final class SentinelQuery implements WitnessPoller.Query<SentinelView> {
 
     /**

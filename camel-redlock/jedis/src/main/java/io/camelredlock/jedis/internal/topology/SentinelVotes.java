@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Decides which of the listed Sentinels count, and for which master (S-M5, S-M6). Not thread-safe. */
+/**
+ * Decides which of the listed Sentinels count, and for which master (S-M5, S-M6). A restarted Sentinel may have
+ * forgotten a fail-over, and its vote could lead the member back to the old master. Not thread-safe.
+ */
 final class SentinelVotes {
 
     /** After this time a Sentinel knows its peers, because they greet each other every two seconds. */

@@ -7,7 +7,8 @@ import java.net.URLDecoder;
 import java.util.List;
 
 /**
- * The credentials and database in one URL. Their meaning depends on the options. Immutable.
+ * The credentials and database in one URL of the list of nodes. The options can set these too, so this record merges
+ * the two into a {@link Login}, and refuses a contradiction. Immutable.
  *
  * @param option the name of the option that has the URL
  * @param userInfo the text before the {@code @}, still percent-encoded; may be empty
