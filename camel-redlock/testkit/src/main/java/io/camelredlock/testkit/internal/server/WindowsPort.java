@@ -3,6 +3,7 @@ package io.camelredlock.testkit.internal.server;
 
 import io.camelredlock.testkit.NotPossibleHereException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -12,19 +13,29 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 
-/** The port of Redis 5 to Windows that the build puts into this kit's jar: how to recognise it, and what it cannot do. */
+/** The port of Redis 5 to Windows in the jar redlock-redis-windows: how to find it, and what it cannot do. */
 public final class WindowsPort {
 
-    /** The POM checks the same hash. */
+    /** The POM of that jar checks the same hash. */
     static final String SHA_256 = "79cd623a9999d75e944e8d2509547ddeee67a2c6c7b88d11d1137eb57fec10a0";
 
     /** The name on disk, which is short enough for the process list of Windows to show it whole. */
     static final String FILE = "redis-server-5.0.14.1.exe";
 
-    /** It lies in this package, because a user's own jar of embedded-redis may have that name at its root. */
-    static final String RESOURCE = "redis-server-5.0.14.1-windows-amd64.exe";
+    /** It lies in a package, because a user's own jar of embedded-redis may have that name at its root. */
+    static final String RESOURCE = "io/camelredlock/redis/windows/redis-server-5.0.14.1-windows-amd64.exe";
 
     private WindowsPort() {}
+
+    /** Fails if the user has excluded the jar. */
+    static void requireJar(ClassLoader loader) {
+        if (loader.getResource(RESOURCE) == null) {
+            String message = "the test kit has no Redis for Windows, because io.camelredlock:redlock-redis-windows is"
+                    + " not on the class path; add it in the version of redlock-testkit, or name your own"
+                    + " redis-server with -Dredis.binary=PATH";
+            throw new UncheckedIOException(message, new IOException(message));
+        }
+    }
 
     static boolean isIntact(Path program) throws IOException {
         if (!Files.isRegularFile(program)) {

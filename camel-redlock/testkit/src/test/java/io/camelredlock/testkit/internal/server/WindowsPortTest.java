@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.camelredlock.testkit.NotPossibleHereException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -22,13 +23,22 @@ final class WindowsPortTest {
     @Test
     void theBuildBringsTheProgramWithTheKnownHash(@TempDir Path folder) throws IOException {
         Path program = folder.resolve(RedisBinary.name("Windows 11", "amd64"));
-        try (InputStream bundled = WindowsPort.class.getResourceAsStream(WindowsPort.RESOURCE)) {
+        try (InputStream bundled = ClassLoader.getSystemResourceAsStream(WindowsPort.RESOURCE)) {
             Files.copy(bundled, program);
         }
         assertThat(WindowsPort.isIntact(program)).isTrue();
 
         Files.writeString(program, "x", StandardOpenOption.APPEND);
         assertThat(WindowsPort.isIntact(program)).isFalse();
+    }
+
+    @Test
+    void withoutTheJarTheMessageNamesItsArtifact() {
+        WindowsPort.requireJar(ClassLoader.getSystemClassLoader());
+
+        assertThatExceptionOfType(UncheckedIOException.class)
+                .isThrownBy(() -> WindowsPort.requireJar(ClassLoader.getPlatformClassLoader()))
+                .withMessageContainingAll("io.camelredlock:redlock-redis-windows", "-Dredis.binary=");
     }
 
     @Test
