@@ -52,7 +52,7 @@ final class CamelVersionCheckTest {
     @Test
     void theNewestTestedVersionIsThatOfTheBuild() throws Exception {
         assertThat(Pattern.compile("<camel.version>(\\d+\\.\\d+)")
-                        .matcher(Files.readString(Path.of("../compatibility/pom.xml")))
+                        .matcher(Files.readString(Path.of("../../pom.xml")))
                         .results()
                         .map(match -> match.group(1))
                         .max(Comparator.comparing(ModuleDescriptor.Version::parse)))
