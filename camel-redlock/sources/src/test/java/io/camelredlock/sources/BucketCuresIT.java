@@ -103,7 +103,7 @@ final class BucketCuresIT {
             addPoller(r, CURE + "&delay=10", shape);
         });
 
-        await("a repeat").atMost(PATIENCE).until(() -> run.stored.size() >= CureRun.CUT);
+        await("a repeat").until(() -> run.stored.size() >= CureRun.CUT);
     }
 
     private void addPoller(RouteBuilder r, String options, String shape) {
@@ -123,7 +123,7 @@ final class BucketCuresIT {
         run.stopSecond();
         RedlockClusterView view = run.first.peek("orders");
         view.setDisabled(true);
-        await().atMost(PATIENCE).until(() -> view.fencingToken().isEmpty());
+        await().until(() -> view.fencingToken().isEmpty());
         run.send(CureRun.CUT, CureRun.LAST);
         view.setDisabled(false);
         run.cutOffUntil(() -> view.fencingToken().isEmpty());

@@ -88,7 +88,7 @@ final class CureRun implements AutoCloseable {
                     .getPropertiesComponent()
                     .addInitialProperty("rejected", folder.resolve("rejected").toString());
             member.route(TestRoutes.of(routes)).start();
-            await("the first leader").atMost(PATIENCE).until(() -> first.service.isLeader("orders"));
+            await("the first leader").until(() -> first.service.isLeader("orders"));
         }
         assertThat(new RedlockAdmin(first.context, null, "a test").findings())
                 .map(RouteFinding::id)
@@ -132,7 +132,6 @@ final class CureRun implements AutoCloseable {
     /** A topic keeps nothing before its first subscription, so this sends the item 0 until one arrives. */
     CureRun awaitSubscription() {
         await("a subscription")
-                .atMost(PATIENCE)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> {
                     send(0, 0);
@@ -143,7 +142,7 @@ final class CureRun implements AutoCloseable {
 
     void playCalmDay() {
         send(1, CUT - 2);
-        await().atMost(PATIENCE)
+        await()
                 .untilAsserted(() -> assertThat(stored)
                         .filteredOn(item -> item > 0)
                         .containsExactlyInAnyOrderElementsOf(items(1, CUT - 2)));
@@ -152,7 +151,7 @@ final class CureRun implements AutoCloseable {
     void playBadItem() {
         sender.accept(BAD);
         send(CUT - 1, CUT - 1);
-        await().atMost(PATIENCE).untilAsserted(() -> {
+        await().untilAsserted(() -> {
             assertThat(rejected()).singleElement().asString().contains(BAD);
             assertThat(stored).contains(CUT - 1);
         });
@@ -169,9 +168,9 @@ final class CureRun implements AutoCloseable {
 
     /** Cuts the first leader off from Redis amid its item, whose step ends only with the condition. */
     void cutOffUntil(Callable<Boolean> condition) {
-        await("the step that hangs").atMost(PATIENCE).untilTrue(hangs);
+        await("the step that hangs").untilTrue(hangs);
         linksOfFirst.cut();
-        await("the end of the lease").atMost(PATIENCE).until(condition);
+        await("the end of the lease").until(condition);
         endOfHang.complete(null);
     }
 
@@ -180,14 +179,13 @@ final class CureRun implements AutoCloseable {
     }
 
     void awaitAll() {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(stored).containsAll(items(CUT, LAST)));
+        await().untilAsserted(() -> assertThat(stored).containsAll(items(CUT, LAST)));
     }
 
     /** Returns what a route that keeps its order has lost, once a later item has passed it. */
     List<Integer> lost() {
         AtomicInteger later = new AtomicInteger(LAST);
         await("a later item")
-                .atMost(PATIENCE)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> {
                     sender.accept(Integer.toString(later.incrementAndGet()));

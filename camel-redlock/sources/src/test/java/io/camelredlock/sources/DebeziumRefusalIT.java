@@ -90,9 +90,9 @@ final class DebeziumRefusalIT {
         loseLeaseAmidABatch();
         CompletableFuture<Void> hang = hangAmidABatch();
         admin.pause("orders", "maintenance", null);
-        await("the stop of the consumer").atMost(PATIENCE).until(() -> !member.consumes("changes"));
+        await("the stop of the consumer").until(() -> !member.consumes("changes"));
         hang.complete(null);
-        await("the pause").atMost(PATIENCE).until(() -> !member.service.isLeader("orders"));
+        await("the pause").until(() -> !member.service.isLeader("orders"));
         admin.resume("orders");
         passRow();
         loseLeaseAmidABatch();
@@ -122,11 +122,11 @@ final class DebeziumRefusalIT {
         holdListenersUntil(nextTerm);
         try {
             links.cut();
-            await("the end of the lease").atMost(PATIENCE).until(() -> !member.service.isLeader("orders"));
+            await("the end of the lease").until(() -> !member.service.isLeader("orders"));
             hang.complete(null);
             assertThat(refused).succeedsWithin(PATIENCE);
             links.heal();
-            await("the next term").atMost(PATIENCE).until(() -> member.service.isLeader("orders"));
+            await("the next term").until(() -> member.service.isLeader("orders"));
         } finally {
             nextTerm.complete(null);
         }
@@ -146,13 +146,11 @@ final class DebeziumRefusalIT {
             insert.execute("insert into orders values (" + ++last + ")");
             startWithoutRows("");
             await("the creation of the slot")
-                    .atMost(PATIENCE)
                     .until(() -> !new JdbcTemplate(database)
                             .queryForList("select slot_name from pg_replication_slots")
                             .isEmpty());
             links.cut();
             await("the failed stop")
-                    .atMost(PATIENCE)
                     .until(() -> MasterRouteShutdown.delegateOf(member.context.getRoute("changes")) == null);
             open.commit();
         }
@@ -171,7 +169,7 @@ final class DebeziumRefusalIT {
     }
 
     private void awaitOneThreadOfTheConsumer() {
-        await().atMost(PATIENCE)
+        await()
                 .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
                         .map(Thread::getName)
                         .containsOnlyOnce(name + " DebeziumConsumer"));
@@ -266,16 +264,16 @@ final class DebeziumRefusalIT {
         new JdbcTemplate(new DriverManagerDataSource(table.url()))
                 .update("insert into orders select generate_series(?, ?)", last + 1, last + BATCH);
         last += BATCH;
-        await("the step that hangs").atMost(PATIENCE).until(() -> begun.contains(second));
+        await("the step that hangs").until(() -> begun.contains(second));
         return hang;
     }
 
     private void loseLeaseAmidABatch() throws Exception {
         CompletableFuture<Void> hang = hangAmidABatch();
         links.cut();
-        await("the end of the lease").atMost(PATIENCE).until(() -> !member.service.isLeader("orders"));
+        await("the end of the lease").until(() -> !member.service.isLeader("orders"));
         hang.complete(null);
-        await("the stop of the consumer").atMost(PATIENCE).until(() -> !member.consumes("changes"));
+        await("the stop of the consumer").until(() -> !member.consumes("changes"));
         links.heal();
         passRow();
     }

@@ -190,15 +190,14 @@ final class LateMailIT {
     }
 
     private void cutOffUntil(Callable<Boolean> condition) {
-        await("the step that hangs").atMost(PATIENCE).untilTrue(hangs);
+        await("the step that hangs").untilTrue(hangs);
         links.cut();
-        await("the end of the term").atMost(PATIENCE).until(condition);
+        await("the end of the term").until(condition);
         endOfHang.complete(null);
         await("the late mail")
-                .atMost(PATIENCE)
                 .until(() -> member.context.getInflightRepository().size() == 0);
         links.heal();
-        await("the last mail").atMost(PATIENCE).until(() -> stored.contains(LAST));
+        await("the last mail").until(() -> stored.contains(LAST));
     }
 
     /** The route reads the mails in their order, so a missing one will not come any more. */

@@ -155,7 +155,7 @@ final class PollerCuresIT {
 
         run.assertThatNothingIsLost();
 
-        await().atMost(PATIENCE)
+        await()
                 .untilAsserted(() ->
                         assertThat(sql.queryForList("select * from orders")).isEmpty());
     }
