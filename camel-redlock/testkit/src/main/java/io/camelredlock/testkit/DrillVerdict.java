@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.ToIntBiFunction;
@@ -41,7 +42,7 @@ final class DrillVerdict {
         record(event, Fault.STANDSTILL, found.standstills(), "for " + patience.toMillis() + " ms", faults);
         record(event, Fault.MISSING, found.missing().cardinality(), ItemFlow.describe(found.missing()), faults);
         record(event, Fault.REPEATED, found.repeated().cardinality(), ItemFlow.describe(found.repeated()), faults);
-        String line = event.inWords() + ": " + faults + "; longest gap " + gap.toMillis() + " ms";
+        String line = inWords(event) + ": " + faults + "; longest gap " + gap.toMillis() + " ms";
         gaps.put(event, gap);
         lines.add(line);
         LOG.info("Drill, {}", line);
@@ -56,6 +57,10 @@ final class DrillVerdict {
             line.add(fault + " " + detail + verdict);
             failed |= count > maximum;
         }
+    }
+
+    static String inWords(Enum<?> event) {
+        return event.name().toLowerCase(Locale.ROOT).replace('_', ' ').replace("redis", "Redis");
     }
 
     AssertionError abort(AssertionError cause) {

@@ -24,6 +24,7 @@
  * {@link io.camelredlock.testkit.Replication} fails over.
  *
  * <p>{@link io.camelredlock.testkit.LeaderChangeDrill} rehearses changes of leader on a route of your application.
+ * {@link io.camelredlock.testkit.BeanDrill} rehearses faults on a method with {@code @OncePerTick} or {@code @WithLock}.
  *
  * <p>On Windows the embedded servers are Redis 5.0. Freezing, Sentinel, Cluster, TLS, replicas and persistence throw
  * {@link io.camelredlock.testkit.NotPossibleHereException} there.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The members and the items of a drill. */
+/** The members, the items and the calls of the drills. */
 @NullMarked
 package io.camelredlock.testkit.internal.drill;
 

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot.drill;
+
+import static io.camelredlock.testkit.BeanDrill.Event.CUT_OFF;
+import static io.camelredlock.testkit.BeanDrill.Event.STOP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.camelredlock.springboot.drill.web.Counting;
+import io.camelredlock.testkit.BeanDrill.Report;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+
+@Tag("slow")
+@Tag("scenario")
+@Tag("virtual-threads")
+@EnabledForJreRange(min = JRE.JAVA_21)
+final class BeanDrillVirtualThreadsIT {
+
+    private static final String VIRTUAL_THREADS = "spring.threads.virtual.enabled";
+
+    /** Spring does not wait for a job on a virtual thread, so the stop ends the held call before its commit. */
+    @Test
+    void aTransactedJobIsRepeatedAfterAStop() throws Exception {
+        try (Database database = new Database(Reporting.SCHEMA)) {
+            Report report = Reporting.drill("appendInTransaction", database)
+                    .property(VIRTUAL_THREADS, "true")
+                    .events(STOP)
+                    .run();
+
+            assertThat(report.toString())
+                    .startsWith("stop: no second member entered; the tick ran again; the held call ended with its JVM");
+            assertThat(database.number("SELECT COUNT(*) FROM report WHERE thread LIKE 'VirtualThread%'"))
+                    .isPositive();
+        }
+    }
+
+    @Test
+    void aRequestLosesItsLockInACut() throws Exception {
+        Set<String> answers = ConcurrentHashMap.newKeySet();
+        Report report = Counting.drill()
+                .property(VIRTUAL_THREADS, "true")
+                .calls((item, port) -> answers.add(Counting.request(port, "/count?name=a")))
+                .check(() -> assertThat(answers).containsExactly("virtual thread, JDK proxy"))
+                .events(CUT_OFF)
+                .run();
+
+        assertThat(report.toString())
+                .startsWith("cut off: a second member entered; the lock ran again; the held call threw LeaseLost");
+    }
+}
