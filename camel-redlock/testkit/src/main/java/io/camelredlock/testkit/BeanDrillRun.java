@@ -32,12 +32,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a {@link BeanDrill}. Each event has the same steps: cause calls, hold one, play the fault, let the call go, wait for its
- * repeat and for new work, stop the calls, and run the user's check. The first failure ends the run, because damaged data would fail
- * each later check too.
+ * One run of a {@link BeanDrill}. Each event has the same steps: cause calls, hold one, play the fault, let the call
+ * go, wait for its repeat and for new work, stop the calls, and run the user's check. The first failure ends the run,
+ * because damaged data would fail each later check too.
  *
- * <p>A check that came before the repeat would pass by accident, so the run first waits for whatever may still repeat the held call.
- * All times are those of the wall clock, which the members share with this JVM.
+ * <p>A check that came before the repeat would pass by accident, so the run first waits for whatever may still repeat
+ * the held call. All times are those of the wall clock, which the members share with this JVM.
  */
 final class BeanDrillRun {
 
@@ -98,7 +98,7 @@ final class BeanDrillRun {
         boolean mayRepeat = !method.isJob() || !results.keySet().equals(Set.of(Event.STOP));
         if (mayRepeat && results.values().stream().noneMatch(Result::repeated)) {
             String warning = method.isJob()
-                    ? "No tick ran again, so the drill proves little. Leave more time between two ticks than a run takes."
+                    ? "No tick ran again, so the drill proves little. Play a crash, and leave more time between two ticks than a run takes."
                     : "No lock ran again, so the drill proves little. Let the calls share one lock.";
             lines.add(warning);
             LOG.warn(warning);
@@ -144,7 +144,10 @@ final class BeanDrillRun {
         }
     }
 
-    /** Returns the last time at which the call is known to have been held. A stop that keeps the lock must not run into its time-out. */
+    /**
+     * Returns the last time at which the call is known to have been held. A stop that keeps the lock must not run into
+     * its time-out.
+     */
     private long keepHolding(Event event, BeanMember holder, ObservedCall held) throws InterruptedException {
         long[] heldUntil = {held.entered()};
         long endAtStop = System.currentTimeMillis() + HOLD_AT_STOP.toMillis();

@@ -57,7 +57,9 @@ final class Bank {
         private final JdbcTemplate sql;
         private final JdbcTemplate markers;
 
-        /** With {@code marks-early}, the markers have a connection of their own, and so are no part of the transaction. */
+        /**
+         * With {@code marks-early}, the markers have a connection of their own, and so are no part of the transaction.
+         */
         Wallet(JdbcTemplate sql, @Value("${database}") String url, @Value("${marks-early:false}") boolean marksEarly) {
             this.sql = sql;
             this.markers = marksEarly ? new JdbcTemplate(new DriverManagerDataSource(url)) : sql;

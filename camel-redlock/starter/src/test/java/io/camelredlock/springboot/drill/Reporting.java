@@ -64,7 +64,10 @@ final class Reporting {
                     Thread.currentThread().toString());
         }
 
-        /** Its bean has two proxies. It passes a crash only if the drill holds it inside the inner one, before the commit. */
+        /**
+         * Its bean has two proxies. It passes a crash only if the drill holds it inside the inner one, before the
+         * commit.
+         */
         @Scheduled(cron = "${appendInTransaction.cron:-}")
         @OncePerTick("appendInTransaction")
         @Transactional

@@ -24,7 +24,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A web application with a locked bean behind an interface. It scans its package as {@code @SpringBootApplication} does. */
+/**
+ * A web application with a locked bean behind an interface. It scans its package as {@code @SpringBootApplication}
+ * does.
+ */
 @EnableAutoConfiguration
 @EnableTransactionManagement // Without class proxies, Spring Boot would otherwise make no proxies at all.
 @ComponentScan(excludeFilters = @ComponentScan.Filter(type = FilterType.CUSTOM, classes = TypeExcludeFilter.class))

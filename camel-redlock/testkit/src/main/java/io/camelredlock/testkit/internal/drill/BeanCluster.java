@@ -44,7 +44,10 @@ public final class BeanCluster implements AutoCloseable {
         }
     }
 
-    /** Starts members until two run, and returns their ports. They start in turn, because each may create the same tables. */
+    /**
+     * Starts members until two run, and returns their ports. They start in turn, because each may create the same
+     * tables.
+     */
     public List<Integer> startTwo() throws InterruptedException {
         while (running().count() < 2) {
             JvmProcess.Builder jvm = JvmProcess.of(ProbedApplication.class)
@@ -87,7 +90,10 @@ public final class BeanCluster implements AutoCloseable {
         return running().flatMap(BeanMember::calls).allMatch(call -> call.hasEnded() && call.lastSeen() < since);
     }
 
-    /** Holds the next call whose body returns, on either member. The later ticks of a job then wait for {@link #resumeTicks}. */
+    /**
+     * Holds the next call whose body returns, on either member. The later ticks of a job then wait for
+     * {@link #resumeTicks}.
+     */
     public Optional<ObservedCall> holdNextCall(Duration atMost) throws InterruptedException {
         long since = System.currentTimeMillis();
         tellAll(CallProbe.HOLD);

@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The drill's end of one member: a JVM that runs {@link ProbedApplication}, with its own link to Redis, port and log. */
+/**
+ * The drill's end of one member: a JVM that runs {@link ProbedApplication}, with its own link to Redis, port and log.
+ */
 public final class BeanMember implements AutoCloseable {
 
     private final int number;

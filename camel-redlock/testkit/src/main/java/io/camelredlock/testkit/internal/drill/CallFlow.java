@@ -9,7 +9,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Causes calls of the drilled method. Each member has a thread, because a request lasts for as long as the drill holds its call. */
+/**
+ * Causes calls of the drilled method. Each member has a thread, because a request lasts for as long as the drill holds
+ * its call.
+ */
 public final class CallFlow implements AutoCloseable {
 
     private static final long INTERVAL_MILLIS = 500;

@@ -22,9 +22,9 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 
 /**
- * Reports the calls of the drilled method in a member, and holds one on request. It adds two advices to the proxies that the bean has.
- * The outer one lies just outside the lock, and sees how a call ends. The inner one lies next to the body, inside the transaction, and
- * holds the call there. Thread-safe.
+ * Reports the calls of the drilled method in a member, and holds one on request. It adds two advices to the proxies
+ * that the bean has. The outer one lies just outside the lock, and sees how a call ends. The inner one lies next to the
+ * body, inside the transaction, and holds the call there. Thread-safe.
  */
 final class CallProbe {
 
@@ -60,7 +60,10 @@ final class CallProbe {
         }
     }
 
-    /** Returns whether the bean has the method behind a lock. A job's proxy wraps that of the transaction, so there may be several. */
+    /**
+     * Returns whether the bean has the method behind a lock. A job's proxy wraps that of the transaction, so there may
+     * be several.
+     */
     boolean attachTo(Object bean) {
         List<Advised> proxies = new ArrayList<>();
         Object target = bean;

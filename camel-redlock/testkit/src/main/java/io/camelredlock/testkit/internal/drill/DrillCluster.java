@@ -82,7 +82,8 @@ public final class DrillCluster implements AutoCloseable {
                 items.awaitPatiently(member::hasNamespace), // a route controller may start the routes later
                 "The member has no clustered route. Start its context with a RedlockClusterService,"
                         + " and with a route behind master: or under a ClusteredRoutePolicy."
-                        + " The drill cannot test a lock or a job, and those need no master:.");
+                        + " The drill cannot test a lock or a job, and those need no master:."
+                        + " For a method with @OncePerTick or @WithLock, use BeanDrill.");
         idsInThisJvm.addAll(member.ids());
         return member;
     }

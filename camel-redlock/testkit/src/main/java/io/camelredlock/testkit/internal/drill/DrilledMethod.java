@@ -8,7 +8,10 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
-/** The method that a drill watches. The starter's tests depend on this kit, so the kit knows the starter's types only by name. */
+/**
+ * The method that a drill watches. The starter's tests depend on this kit, so the kit knows the starter's types only by
+ * name.
+ */
 public record DrilledMethod(Class<?> bean, String name, int parameters, boolean isJob, boolean isLocked) {
 
     static final String STARTER = "io.camelredlock.springboot.";

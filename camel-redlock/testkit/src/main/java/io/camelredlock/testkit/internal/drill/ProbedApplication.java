@@ -26,8 +26,9 @@ import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The main class of a member. It calls the application's own {@code main}, and adds a {@link CallProbe} to the drilled bean. Spring runs
- * the processors of merged definitions last, so this one sees each bean with all its proxies, before anything can call it.
+ * The main class of a member. It calls the application's own {@code main}, and adds a {@link CallProbe} to the drilled
+ * bean. Spring runs the processors of merged definitions last, so this one sees each bean with all its proxies, before
+ * anything can call it.
  */
 final class ProbedApplication
         implements SpringApplicationRunListener,
@@ -128,7 +129,10 @@ final class ProbedApplication
         }
     }
 
-    /** The class path is that of the tests, whose {@code @TestConfiguration} classes the application would otherwise scan. */
+    /**
+     * The class path is that of the tests, whose {@code @TestConfiguration} classes the application would otherwise
+     * scan.
+     */
     private static final class TestComponents extends TypeExcludeFilter {
 
         @Override
