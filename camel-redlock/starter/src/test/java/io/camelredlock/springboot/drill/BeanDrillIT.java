@@ -121,6 +121,7 @@ final class BeanDrillIT {
         Set<String> answers = ConcurrentHashMap.newKeySet();
         BeanDrill drill = Counting.drill()
                 .property("frees-at-stop", "counter a")
+                .property("spring.main.allow-circular-references", "true")
                 .calls((item, port) -> answers.add(Counting.request(port, "/count?name=a")))
                 .check(() -> true);
 

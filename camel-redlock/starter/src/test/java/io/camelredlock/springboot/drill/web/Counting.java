@@ -8,6 +8,7 @@ import io.camelredlock.testkit.BeanDrill;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
@@ -60,6 +61,15 @@ public final class Counting {
         };
     }
 
+    /** Closes a circle of beans with the counter. */
+    @Bean
+    @ConditionalOnProperty("spring.main.allow-circular-references")
+    Partner partner(Counter counter) {
+        return new Partner(counter);
+    }
+
+    record Partner(Counter counter) {}
+
     /** Counts. */
     public interface Counter {
 
@@ -71,6 +81,9 @@ public final class Counting {
     }
 
     static class LockedCounter implements Counter {
+
+        @Autowired(required = false)
+        void meet(Partner partner) {}
 
         @Override
         @WithLock("counter #{#name}")
