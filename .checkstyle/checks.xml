@@ -6,6 +6,12 @@
     <property name="max" value="600"/>
     <property name="fileExtensions" value="java"/>
   </module>
+  <!-- The formatter wraps code, but no Javadoc. The path of a sample must stay on one line. -->
+  <module name="RegexpSingleline">
+    <property name="format" value="^(?=.{121})\s*(/?\*|//)(?! &lt;!-- from: )"/>
+    <property name="message" value="Wrap this comment at 120 columns."/>
+    <property name="fileExtensions" value="java"/>
+  </module>
   <module name="TreeWalker">
     <module name="MethodLength">
       <property name="max" value="40"/>

@@ -29,7 +29,10 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.quarkus.core.CamelRuntime;
 import org.apache.camel.support.service.ServiceHelper;
 
-/** Plays the cases of the twin test with {@link OrderService} as the caller. Quarkus has one context, so the runs take turns in it. */
+/**
+ * Plays the cases of the twin test with {@link OrderService} as the caller. Quarkus has one context, so the runs take
+ * turns in it.
+ */
 @QuarkusMain
 public class QuarkusTwins implements QuarkusApplication, Member {
 

@@ -4,7 +4,10 @@ package application;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 
-/** Reads each tenant's folder again and again, and processes each file once under a lock. The profile "tenants" lists the tenants. */
+/**
+ * Reads each tenant's folder again and again, and processes each file once under a lock. The profile "tenants" lists
+ * the tenants.
+ */
 public class Tenants extends RouteBuilder {
 
     @Override

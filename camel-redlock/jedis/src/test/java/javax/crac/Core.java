@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Simulates checkpoints on a JVM without CRaC; {@code org.crac:crac} finds this class by name. It notifies the registered
- * resources and resumes at once.
+ * Simulates checkpoints on a JVM without CRaC; {@code org.crac:crac} finds this class by name. It notifies the
+ * registered resources and resumes at once.
  */
 public final class Core {
 

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
 /**
- * Prints a line for each class that has failed, for {@code .ci/judging}: {@code stalled CLASS} if all its failures are waits during which
- * the JVM stood still, and otherwise {@code red CLASS}. It exits with 1 if no test ran.
+ * Prints a line for each class that has failed, for {@code .ci/judging}: {@code stalled CLASS} if all its failures are
+ * waits during which the JVM stood still, and otherwise {@code red CLASS}. It exits with 1 if no test ran.
  */
 public final class Verdict {
 
@@ -39,7 +39,9 @@ public final class Verdict {
         onlyStalled.forEach((type, isStalled) -> System.out.println((isStalled ? "stalled " : "red ") + type));
     }
 
-    /** JUnit attaches a failure of the clean-up, where a referee may have found two holders, as a suppressed exception. */
+    /**
+     * JUnit attaches a failure of the clean-up, where a referee may have found two holders, as a suppressed exception.
+     */
     private static boolean isStalledWait(Element failure) {
         List<String> suppressed = failure.getTextContent()
                 .lines()

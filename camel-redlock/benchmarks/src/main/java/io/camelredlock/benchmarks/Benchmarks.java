@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Runs benchmarks one after the other, each in a JVM of its own: those named as arguments, or all of them. {@code quick} among the
- * arguments makes each short, and {@code embedded} selects the test kit's Redis instead of the installed one.
- * {@code baseline=FOLDER} adds the engine of an earlier release, whose jars are in that folder, to the clients that run in processes.
- * Any other {@code NAME=VALUE} is a setting of a benchmark. The exit status is 0 if all finished.
+ * Runs benchmarks one after the other, each in a JVM of its own: those named as arguments, or all of them. {@code
+ * quick} among the arguments makes each short, and {@code embedded} selects the test kit's Redis instead of the
+ * installed one. {@code baseline=FOLDER} adds the engine of an earlier release, whose jars are in that folder, to the
+ * clients that run in processes. Any other {@code NAME=VALUE} is a setting of a benchmark. The exit status is 0 if all
+ * finished.
  */
 public final class Benchmarks {
 

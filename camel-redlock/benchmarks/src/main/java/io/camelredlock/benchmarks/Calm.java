@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Waits until the benchmark's own processes leave the cores free. A JVM goes on compiling for seconds after its start, and that
- * would slow down whichever contestant is measured first. The wait runs none of their code, so a cold path stays cold.
+ * Waits until the benchmark's own processes leave the cores free. A JVM goes on compiling for seconds after its start,
+ * and that would slow down whichever contestant is measured first. The wait runs none of their code, so a cold path
+ * stays cold.
  */
 final class Calm {
 

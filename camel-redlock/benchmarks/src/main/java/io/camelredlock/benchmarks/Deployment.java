@@ -91,7 +91,10 @@ final class Deployment implements AutoCloseable {
         return master;
     }
 
-    /** Promotes the replica behind the address. The action runs before the address moves, so the new master misses its writes. */
+    /**
+     * Promotes the replica behind the address. The action runs before the address moves, so the new master misses its
+     * writes.
+     */
     void failOverAround(Runnable action) {
         RedisNode next = nodes.get(1);
         next.command("REPLICAOF", "NO", "ONE");

@@ -24,12 +24,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * What each event costs on each topology: for how long a member gets no free lock, the longest gap between two holders of a
- * contended lock, whether a lease survives, and for how long no member leads in {@code guarded} and in {@code confirmed}. The time
- * includes the event itself. The cases mostly wait, so topologies, options and series of events run side by side.
+ * What each event costs on each topology: for how long a member gets no free lock, the longest gap between two holders
+ * of a contended lock, whether a lease survives, and for how long no member leads in {@code guarded} and in {@code
+ * confirmed}. The time includes the event itself. The cases mostly wait, so topologies, options and series of events
+ * run side by side.
  *
  * <p>The recommended options are {@code maxTtl=10s} and, for an address that moves, {@code addressLag=10s}. The mode
- * {@code confirmed} needs {@code addressLag}, so it has it among the default options too: 10 s for that address, and 0 for one server.
+ * {@code confirmed} needs {@code addressLag}, so it has it among the default options too: 10 s for that address, and 0
+ * for one server.
  */
 final class EventCosts {
 

@@ -31,8 +31,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The second part of {@link EventCosts}: for how long a fail-over stops each kind of work of two members, in {@code guarded} and in {@code
- * rollCall}. The options have their defaults, except that {@code rollCall} needs {@code addressLag} behind an address.
+ * The second part of {@link EventCosts}: for how long a fail-over stops each kind of work of two members, in {@code
+ * guarded} and in {@code rollCall}. The options have their defaults, except that {@code rollCall} needs {@code
+ * addressLag} behind an address.
  */
 final class FailOverGaps {
 

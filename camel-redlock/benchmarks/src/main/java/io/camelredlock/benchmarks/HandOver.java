@@ -17,9 +17,10 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * How long a {@code master:} route stands still when it changes hands: from the old leader's last message to the new one's first.
- * Every member is a JVM of its own. At a stop, a crash and a first move, the route goes to a new JVM that has never run it. Camel's own cluster
- * services take turns with ours. {@code parts=stop,crash,resign,move} selects events, and {@code stops=5} sets the number of stops.
+ * How long a {@code master:} route stands still when it changes hands: from the old leader's last message to the new
+ * one's first. Every member is a JVM of its own. At a stop, a crash and a first move, the route goes to a new JVM that
+ * has never run it. Camel's own cluster services take turns with ours. {@code parts=stop,crash,resign,move} selects
+ * events, and {@code stops=5} sets the number of stops.
  */
 final class HandOver {
 
@@ -106,8 +107,8 @@ final class HandOver {
     }
 
     /**
-     * A second member joins each group and gets half of its routes a ttl later. The next group's member starts only after that move,
-     * so that its start does not take the cores from it.
+     * A second member joins each group and gets half of its routes a ttl later. The next group's member starts only
+     * after that move, so that its start does not take the cores from it.
      */
     private void move(int routes, int rounds) throws Exception {
         if (parts.contains("move")) {

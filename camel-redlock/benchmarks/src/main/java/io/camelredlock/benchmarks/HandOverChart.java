@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Prints the README's chart as SVG. Its argument is a file with the output of {@link HandOver}. Both panels have the same linear scale. */
+/**
+ * Prints the README's chart as SVG. Its argument is a file with the output of {@link HandOver}. Both panels have the
+ * same linear scale.
+ */
 final class HandOverChart {
 
     private static final String OURS = "#24753a";

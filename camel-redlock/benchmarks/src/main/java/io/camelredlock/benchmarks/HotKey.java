@@ -25,8 +25,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /**
- * The hand-offs per second of one lock that eight callers on each member want, beside Redisson and Spring Integration. It also gives the
- * time of a message that finds the lock free. All members share this JVM and one link with latency, and the routes take turns.
+ * The hand-offs per second of one lock that eight callers on each member want, beside Redisson and Spring Integration.
+ * It also gives the time of a message that finds the lock free. All members share this JVM and one link with latency,
+ * and the routes take turns.
  */
 final class HotKey {
 
@@ -169,7 +170,9 @@ final class HotKey {
                 times);
     }
 
-    /** Counts only within a turn, while all callers compete. It spins, because a sleep would take half as long again. */
+    /**
+     * Counts only within a turn, while all callers compete. It spins, because a sleep would take half as long again.
+     */
     private void work() {
         long start = System.nanoTime();
         if (start - turnEndNanos < 0) {

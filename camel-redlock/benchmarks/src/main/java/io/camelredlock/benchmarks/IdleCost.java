@@ -22,7 +22,10 @@ import org.apache.camel.impl.DefaultCamelContext;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisMonitor;
 
-/** Counts the commands of one member that has no work, for services that charge by the command. Each row has its own server. */
+/**
+ * Counts the commands of one member that has no work, for services that charge by the command. Each row has its own
+ * server.
+ */
 final class IdleCost {
 
     private enum Duty {

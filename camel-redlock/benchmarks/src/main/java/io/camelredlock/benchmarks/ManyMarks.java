@@ -19,9 +19,10 @@ import redis.clients.jedis.resps.ScanResult;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * The time and the memory that a million finished UUID keys take on one node, in five equal laps. The next row shows the node three
- * hours later: the benchmark deletes the keys that would have expired by then, which are the meta hashes. Redis keeps its hash tables at
- * the size of the peak, so the last row reloads the data. That gives the tables of a node whose keys came over several days.
+ * The time and the memory that a million finished UUID keys take on one node, in five equal laps. The next row shows
+ * the node three hours later: the benchmark deletes the keys that would have expired by then, which are the meta
+ * hashes. Redis keeps its hash tables at the size of the peak, so the last row reloads the data. That gives the tables
+ * of a node whose keys came over several days.
  */
 final class ManyMarks {
 

@@ -11,7 +11,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
-/** The script calls that three nodes receive per hand-over while 100 engines wait for one lock, periodic node checks included. */
+/**
+ * The script calls that three nodes receive per hand-over while 100 engines wait for one lock, periodic node checks
+ * included.
+ */
 final class ManyWaiters {
 
     private static final long HOLD_MILLIS = 10;

@@ -25,8 +25,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The last part of {@link EventCosts}: the seconds until a member gets a free lock after members were started or killed, and how often
- * it is refused meanwhile. {@code rollCall} has the settings of the manual, and the other modes have the defaults.
+ * The last part of {@link EventCosts}: the seconds until a member gets a free lock after members were started or
+ * killed, and how often it is refused meanwhile. {@code rollCall} has the settings of the manual, and the other modes
+ * have the defaults.
  */
 final class MemberEvents {
 

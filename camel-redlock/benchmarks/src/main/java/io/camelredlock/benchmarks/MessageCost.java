@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * What a message costs in a Camel route with a lock, a permit or a key, beside Redisson, Spring Integration and Camel's JDBC repository. All routes take
- * turns in one JVM. For a profiler, {@code -Droutes=REGEX} selects some of them.
+ * What a message costs in a Camel route with a lock, a permit or a key, beside Redisson, Spring Integration and Camel's
+ * JDBC repository. All routes take turns in one JVM. For a profiler, {@code -Droutes=REGEX} selects some of them.
  */
 final class MessageCost {
 

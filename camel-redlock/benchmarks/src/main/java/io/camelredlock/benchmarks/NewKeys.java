@@ -12,7 +12,10 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.impl.engine.DefaultUnitOfWork;
 import org.apache.camel.support.DefaultExchange;
 
-/** Calls the idempotent repository as {@code idempotentConsumer} does: {@code add}, then {@code confirm}, each time with a new key. */
+/**
+ * Calls the idempotent repository as {@code idempotentConsumer} does: {@code add}, then {@code confirm}, each time with
+ * a new key.
+ */
 final class NewKeys implements Contestant {
 
     private final DefaultCamelContext context = new DefaultCamelContext();

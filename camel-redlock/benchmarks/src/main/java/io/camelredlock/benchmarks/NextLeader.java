@@ -7,7 +7,10 @@ import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.util.List;
 
-/** The time until a listener hears "gained": after {@code start()}, and in a cold standby after the leader's {@code stop()}. */
+/**
+ * The time until a listener hears "gained": after {@code start()}, and in a cold standby after the leader's {@code
+ * stop()}.
+ */
 final class NextLeader {
 
     /** Lets a new JVM finish starting. */

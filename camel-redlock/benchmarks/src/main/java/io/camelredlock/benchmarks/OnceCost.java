@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Compares the idempotent repository's {@code add} and {@code confirm} with an acquire and a release, by turns on the same nodes.
- * The base locks a new name each time, as the repository does.
+ * Compares the idempotent repository's {@code add} and {@code confirm} with an acquire and a release, by turns on the
+ * same nodes. The base locks a new name each time, as the repository does.
  */
 final class OnceCost {
 

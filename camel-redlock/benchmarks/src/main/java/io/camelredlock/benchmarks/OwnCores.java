@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** The throughput of 32 callers when the client has one core and the nodes share another. It needs Linux and two cores. */
+/**
+ * The throughput of 32 callers when the client has one core and the nodes share another. It needs Linux and two cores.
+ */
 final class OwnCores {
 
     private static final int MANY = 32;

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Pairs of acquire and release by each client: 1, 8 and 32 callers on the loopback, one caller over slow links, and with failed nodes. */
+/**
+ * Pairs of acquire and release by each client: 1, 8 and 32 callers on the loopback, one caller over slow links, and
+ * with failed nodes.
+ */
 final class Pairs {
 
     private static final int FEW = 8;
@@ -95,7 +98,10 @@ final class Pairs {
         clients.forEach(client -> client.ask("disconnect"));
     }
 
-    /** Compares one caller's acquisitions before and after a change to five nodes, and reports the trial with the median ratio. */
+    /**
+     * Compares one caller's acquisitions before and after a change to five nodes, and reports the trial with the median
+     * ratio.
+     */
     private void compare(ClientProcess client, String name, BiFunction<ClientProcess, RedisNodes, Trial> change) {
         // Redisson needs many seconds for one lock on failed nodes.
         int count = client.name().equals(RedissonRedLocks.NAME) ? 1 : scale.pick(1, 7);

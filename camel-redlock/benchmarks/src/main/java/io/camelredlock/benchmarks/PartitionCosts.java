@@ -17,8 +17,8 @@ import org.apache.camel.impl.DefaultCamelContext;
 
 /**
  * The CPU time that the cluster service spends on a start, a move of half the namespaces and a stop, with one route per
- * namespace. It counts the service's own threads and its share of the stopping thread, but not what Camel needs to start and
- * stop the routes. Two members with default options share one Redis. The first size only warms the JVM up.
+ * namespace. It counts the service's own threads and its share of the stopping thread, but not what Camel needs to
+ * start and stop the routes. Two members with default options share one Redis. The first size only warms the JVM up.
  */
 final class PartitionCosts {
 

@@ -12,8 +12,9 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.impl.DefaultCamelContext;
 
 /**
- * How soon a {@code master:} route obeys a pause and its end, and what {@code clusterActions} adds to a change of leader. Each of
- * those members is a JVM of its own. Meanwhile idle members in this JVM show what the list of pauses adds to their traffic.
+ * How soon a {@code master:} route obeys a pause and its end, and what {@code clusterActions} adds to a change of
+ * leader. Each of those members is a JVM of its own. Meanwhile idle members in this JVM show what the list of pauses
+ * adds to their traffic.
  */
 final class PauseCosts {
 
@@ -70,7 +71,9 @@ final class PauseCosts {
         report.add(row("resume, until the first message", nodes, resumed));
     }
 
-    /** A JVM compiles much after its start and after its first change of leader, which must not slow the other group. */
+    /**
+     * A JVM compiles much after its start and after its first change of leader, which must not slow the other group.
+     */
     private static void resign(RouteGroup group, Samples gaps) throws InterruptedException {
         if (gaps.size() < 2) {
             Calm.await();

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
 /**
- * Measures what each client costs its own Redis. The settings {@code parts=memory,lock,extend,idle}, {@code servers=plain,evicting}
- * and {@code clients=camel-redlock,baseline,Redisson} select what runs.
+ * Measures what each client costs its own Redis. The settings {@code parts=memory,lock,extend,idle}, {@code
+ * servers=plain,evicting} and {@code clients=camel-redlock,baseline,Redisson} select what runs.
  *
  * <p>The evicting server has {@code volatile-lru}, and has evicted cache entries before the measurement. It evicts none
  * during it, because that would count as the client's cost, and release 0.5.0 would get no lock.

@@ -12,8 +12,8 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Compares today's jars with the baseline where a new feature easily adds a cost: a leader of idle namespaces, a lock that two
- * members pass back and forth, and many callers of one engine on three nodes.
+ * Compares today's jars with the baseline where a new feature easily adds a cost: a leader of idle namespaces, a lock
+ * that two members pass back and forth, and many callers of one engine on three nodes.
  */
 final class Regressions {
     private static final Duration LAP = Duration.ofMillis(500);

@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The results of one benchmark: a line of JSON for each as it comes, and a table of all at the end. Both say how busy the machine
- * was, as no figure means much without it. Not safe for use by several threads.
+ * The results of one benchmark: a line of JSON for each as it comes, and a table of all at the end. Both say how busy
+ * the machine was, as no figure means much without it. Not safe for use by several threads.
  */
 final class Report {
 

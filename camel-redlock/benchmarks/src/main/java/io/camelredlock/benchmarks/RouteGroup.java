@@ -75,7 +75,9 @@ final class RouteGroup implements AutoCloseable {
         throw new IllegalStateException("the routes of " + name + " did not start");
     }
 
-    /** Stops the leader's context. Its JVM lives on until the gap is known, as it would while it closes other things. */
+    /**
+     * Stops the leader's context. Its JVM lives on until the gap is known, as it would while it closes other things.
+     */
     void stopLeader() {
         members.get(0).ask("stop");
         platform.ended(members.get(0).pid());

@@ -7,7 +7,10 @@ import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.time.Duration;
 
-/** One node with a round trip of 10 ms: the time of an acquire among 32 independent callers, as a ratio to a single caller's. */
+/**
+ * One node with a round trip of 10 ms: the time of an acquire among 32 independent callers, as a ratio to a single
+ * caller's.
+ */
 final class SlowLink {
 
     private static final int MANY = 32;

@@ -16,8 +16,8 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * What a part costs in a small and in a large split, if each part keeps a lock, a permit or a key until the batch commits. The cost
- * includes the extensions meanwhile and the work after the commit.
+ * What a part costs in a small and in a large split, if each part keeps a lock, a permit or a key until the batch
+ * commits. The cost includes the extensions meanwhile and the work after the commit.
  */
 final class SplitCost extends RouteBuilder {
 

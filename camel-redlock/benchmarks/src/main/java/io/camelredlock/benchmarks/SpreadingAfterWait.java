@@ -8,8 +8,8 @@ import java.util.List;
 import org.apache.camel.CamelContext;
 
 /**
- * How {@link BalancedMembers} spread their namespaces when all of them face a takeover wait: at their start on a new Redis, and after
- * Redis was away for 20 s and came back empty. {@code parts=start,outage} selects events.
+ * How {@link BalancedMembers} spread their namespaces when all of them face a takeover wait: at their start on a new
+ * Redis, and after Redis was away for 20 s and came back empty. {@code parts=start,outage} selects events.
  */
 final class SpreadingAfterWait {
 

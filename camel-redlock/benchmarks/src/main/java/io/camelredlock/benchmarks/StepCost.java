@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures the cost of our wrapper for a trivial step, in an ordinary route and behind {@code master:}. A JVM with camel-redlock takes turns with
- * one that lacks its jar. A step costs a tenth of the difference between a line with eleven steps and a line with one.
+ * Measures the cost of our wrapper for a trivial step, in an ordinary route and behind {@code master:}. A JVM with
+ * camel-redlock takes turns with one that lacks its jar. A step costs a tenth of the difference between a line with
+ * eleven steps and a line with one.
  */
 final class StepCost {
 

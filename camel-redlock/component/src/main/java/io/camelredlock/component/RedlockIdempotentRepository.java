@@ -122,8 +122,8 @@ public class RedlockIdempotentRepository extends ServiceSupport
     }
 
     /**
-     * Marks the key as done if this exchange has taken it. In a transaction, the mark follows the commit. Logs a failure
-     * instead of throwing.
+     * Marks the key as done if this exchange has taken it. In a transaction, the mark follows the commit. Logs a
+     * failure instead of throwing.
      */
     @Override
     public boolean confirm(Exchange exchange, String key) {

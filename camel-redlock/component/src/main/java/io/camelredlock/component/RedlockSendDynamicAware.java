@@ -61,7 +61,10 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
         return null;
     }
 
-    /** Returns the URI as the route has written it. The result is cached, because each instance serves one step of a route. */
+    /**
+     * Returns the URI as the route has written it. The result is cached, because each instance serves one step of a
+     * route.
+     */
     private Written written(String originalUri) {
         Written known = written;
         if (known == null || !known.uri.equals(originalUri)) {

@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Quarkus runs static initializers while it builds a native executable. So they must not take a random seed, a time, a thread, a
- * file, a socket or a setting from the machine.
+ * Quarkus runs static initializers while it builds a native executable. So they must not take a random seed, a time, a
+ * thread, a file, a socket or a setting from the machine.
  */
 @AnalyzeClasses(
         packages = {"io.camelredlock.core", "io.camelredlock.jedis", "io.camelredlock.component"},

@@ -15,7 +15,10 @@ import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.SplitDefinition;
 import org.springframework.beans.BeanWrapperImpl;
 
-/** What ordinary routes have besides the manual's samples. Each leaves the lines of an item to the step that works on them. */
+/**
+ * What ordinary routes have besides the manual's samples. Each leaves the lines of an item to the step that works on
+ * them.
+ */
 public enum Company {
     REMOVED_HEADERS,
     GLOBAL_COMPLETION,
@@ -54,7 +57,9 @@ public enum Company {
         };
     }
 
-    /** Adds a sample to a member that has not started, and joins its last route before the step that sends to the URI. */
+    /**
+     * Adds a sample to a member that has not started, and joins its last route before the step that sends to the URI.
+     */
     void joins(RouteBuilder sample, String uri, TestMember member) throws Exception {
         member.addService().route(sample);
         int last = member.context.getRouteDefinitions().size() - 1;

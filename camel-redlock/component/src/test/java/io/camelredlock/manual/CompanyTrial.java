@@ -24,7 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The set-up of a test that runs a sample in {@link Company}: one member, whose beans store all lines of a body or none. */
+/**
+ * The set-up of a test that runs a sample in {@link Company}: one member, whose beans store all lines of a body or
+ * none.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 abstract class CompanyTrial {
 

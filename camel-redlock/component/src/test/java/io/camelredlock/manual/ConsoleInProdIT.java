@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.util.ClassUtils;
 
-/** Starts Camel Main with the console of its page and the profile "prod". It leaves out the HTTP server and the meters, which need further jars. */
+/**
+ * Starts Camel Main with the console of its page and the profile "prod". It leaves out the HTTP server and the meters,
+ * which need further jars.
+ */
 @Tag("slow")
 @Tag("lengthy")
 @Tag("camel-contract")

@@ -18,7 +18,10 @@ import org.apache.camel.support.ExchangeHelper;
 import org.h2.jdbcx.JdbcDataSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** The application that a reader builds around the routes of a guide. Its beans store numbers, and reject any other item. */
+/**
+ * The application that a reader builds around the routes of a guide. Its beans store numbers, and reject any other
+ * item.
+ */
 final class GuideApplication implements AutoCloseable {
 
     final List<String> stored = new CopyOnWriteArrayList<>();

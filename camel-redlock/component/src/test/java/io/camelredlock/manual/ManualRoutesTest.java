@@ -27,7 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Loads each route as a page prints it, without Redis or a broker. It has no finding, or its page acknowledges that. */
+/**
+ * Loads each route as a page prints it, without Redis or a broker. It has no finding, or its page acknowledges that.
+ */
 @Tag("slow")
 @Tag("before-camel-4.22") // the pages spell routePolicy in YAML as the earlier releases do
 @Execution(ExecutionMode.SAME_THREAD) // the samples' Quartz schedulers have one name

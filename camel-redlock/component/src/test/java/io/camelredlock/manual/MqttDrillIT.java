@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drills the MQTT subscribers of the manual on a Mosquitto with default settings. They may repeat a message, but miss none. */
+/**
+ * Drills the MQTT subscribers of the manual on a Mosquitto with default settings. They may repeat a message, but miss
+ * none.
+ */
 @Tag("slow")
 final class MqttDrillIT {
 

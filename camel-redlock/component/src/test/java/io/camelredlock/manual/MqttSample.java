@@ -35,7 +35,9 @@ public enum MqttSample {
                 component.getConstructor().newInstance());
     }
 
-    /** Sets {@code serverURIs} on the component that {@link #addTo} has added, and shortens its wait for each of them. */
+    /**
+     * Sets {@code serverURIs} on the component that {@link #addTo} has added, and shortens its wait for each of them.
+     */
     void useBrokers(TestMember member, String urls) {
         Registry beans = member.context.getRegistry();
         if (this == MQTT_5) {

@@ -15,8 +15,9 @@ import org.eclipse.paho.mqttv5.common.MqttException;
 import org.eclipse.paho.mqttv5.common.MqttMessage;
 
 /**
- * Imitates one rule of the MQTT 5 consumer in Camel's newest source: after its stop, it acknowledges and drops whatever a client
- * that it was given still receives. The consumer for MQTT 3 gets the same rule, in case Camel follows suit there.
+ * Imitates one rule of the MQTT 5 consumer in Camel's newest source: after its stop, it acknowledges and drops whatever
+ * a client that it was given still receives. The consumer for MQTT 3 gets the same rule, in case Camel follows suit
+ * there.
  */
 public final class NewerPaho {
 

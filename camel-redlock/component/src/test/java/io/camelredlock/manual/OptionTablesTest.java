@@ -19,7 +19,10 @@ import org.apache.camel.util.json.Jsoner;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Generates the tables of the Camel pages from Camel's JSON. If a page is out of date, the test rewrites it and fails once. */
+/**
+ * Generates the tables of the Camel pages from Camel's JSON. If a page is out of date, the test rewrites it and fails
+ * once.
+ */
 final class OptionTablesTest {
 
     private static final Path GENERATED = Path.of("src/generated/resources/META-INF");

@@ -53,7 +53,10 @@ final class ReleaseAfterSendIT {
         return lines.stream().filter(line -> line.startsWith("sender ")).toList();
     }
 
-    /** Locks, sends to a queue, runs a step, and waits for a future that needs the lock. Takes the nodes and the steps to try. */
+    /**
+     * Locks, sends to a queue, runs a step, and waits for a future that needs the lock. Takes the nodes and the steps
+     * to try.
+     */
     static final class Sender {
 
         private Sender() {}

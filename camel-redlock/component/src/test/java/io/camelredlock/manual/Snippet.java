@@ -15,7 +15,10 @@ record Snippet(String comment, String language, String code) {
 
     private static final Pattern SOURCE = Pattern.compile("from: (\\S+)");
 
-    /** The build runs tests, examples, applications and alerts, and reads the POMs. A class of the product alone proves nothing. */
+    /**
+     * The build runs tests, examples, applications and alerts, and reads the POMs. A class of the product alone proves
+     * nothing.
+     */
     private static final Pattern RUNS = Pattern.compile(
             ".*/src/test/.*|examples/.*|\\.ci/applications/.*|src-docs/monitoring/.*\\.yaml|(.*/)?pom\\.xml");
 

@@ -64,8 +64,9 @@ public final class Admin {
     }
 
     /**
-     * Lists the locks of all members. The nodes search their keys in short steps by {@code SCAN}, a permission that nothing
-     * else needs. The search takes a round trip for each 1,000 keys of any kind. Only the limit or an interrupt ends it early.
+     * Lists the locks of all members. The nodes search their keys in short steps by {@code SCAN}, a permission that
+     * nothing else needs. The search takes a round trip for each 1,000 keys of any kind. Only the limit or an interrupt
+     * ends it early.
      *
      * @param limit from 1 to {@value #MOST_LOCKS}
      * @throws QuorumUnreachableException if too few nodes answered; the message names a missing permission
@@ -78,8 +79,8 @@ public final class Admin {
     }
 
     /**
-     * Like {@link Redlock#forceRelease}, but removes only the grant that the operator saw. Each node compares and removes
-     * in one step.
+     * Like {@link Redlock#forceRelease}, but removes only the grant that the operator saw. Each node compares and
+     * removes in one step.
      *
      * @param grant {@link HeldLock#grant} or {@link LeaseReport#grant}
      * @return the removed holder; {@link ForcedRelease#wasHeld} is false if the resource was free

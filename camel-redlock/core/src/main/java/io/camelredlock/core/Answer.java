@@ -7,8 +7,10 @@ import java.util.List;
  * One node's answer to one command.
  *
  * @param outcome the kind of answer
- * @param fences for GRANTED and OK, the fencing counter of each resource; otherwise empty, unless the {@link Verb} says so
- * @param present for HELD, the grant that blocks; for {@link Verb#FORCE}, the removed grant; for {@link #MARKED}, the mark
+ * @param fences for GRANTED and OK, the fencing counter of each resource; otherwise empty, unless the {@link Verb} says
+ *     so
+ * @param present for HELD, the grant that blocks; for {@link Verb#FORCE}, the removed grant; for {@link #MARKED}, the
+ *     mark
  * @param reason for LOST, INELIGIBLE and FAILED, the cause, worded for operators; for GRANTED, {@link #NEW},
  *     {@link #MARKED} or empty; otherwise empty
  * @param evidence the state of the node's data and clock
@@ -75,8 +77,8 @@ public record Answer(
     }
 
     /**
-     * The node granted a key of work whose mark a read would find, and keeps that mark for this time (S-W8). A node that cannot
-     * tell answers {@link #granted}.
+     * The node granted a key of work whose mark a read would find, and keeps that mark for this time (S-W8). A node
+     * that cannot tell answers {@link #granted}.
      */
     public static Answer grantedMarked(List<Long> fences, long remainingMillis) {
         return new Answer(Outcome.GRANTED, fences, new Present("", remainingMillis), MARKED, Evidence.NONE, List.of());

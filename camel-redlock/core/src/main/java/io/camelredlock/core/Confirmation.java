@@ -9,7 +9,8 @@ import java.time.Duration;
  *
  * @param checkedNanos the engine's ticker when that check began
  * @param lag for how long after a fail-over a check may still find the replaced master
- * @param obstacle why a leader must not keep its term on another server (S-Y3), in words an operator can act on; empty if it may
+ * @param obstacle why a leader must not keep its term on another server (S-Y3), in words an operator can act on; empty
+ *     if it may
  * @param rollCallObstacle the same for signing in a roll call (S-P4)
  */
 public record Confirmation(long checkedNanos, Duration lag, String obstacle, String rollCallObstacle) {

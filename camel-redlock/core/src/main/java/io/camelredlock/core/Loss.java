@@ -16,7 +16,10 @@ public record Loss(Reason reason, String detail, List<Vote> votes) {
     public enum Reason {
         /** The deadline passed before an extension succeeded. */
         EXPIRED,
-        /** Too many nodes lost the keys, for example in a fail-over, or granted them to another holder. The detail says which. */
+        /**
+         * Too many nodes lost the keys, for example in a fail-over, or granted them to another holder. The detail says
+         * which.
+         */
         TAKEN_OVER,
         /** Somebody called {@link Redlock#forceRelease}. */
         FORCE_RELEASED,
@@ -34,7 +37,9 @@ public record Loss(Reason reason, String detail, List<Vote> votes) {
         votes = List.copyOf(votes);
     }
 
-    /** Describes the loss for logs. It leaves out the name {@code TAKEN_OVER}, which misleads after a restart of Redis. */
+    /**
+     * Describes the loss for logs. It leaves out the name {@code TAKEN_OVER}, which misleads after a restart of Redis.
+     */
     @Override
     public String toString() {
         if (reason == Reason.TAKEN_OVER && !detail.isEmpty()) {

@@ -11,9 +11,10 @@ import java.util.OptionalLong;
  * @param askedNanos the engine's ticker when the client began to ask the witnesses, which are the Sentinels or cluster
  *     nodes that named this server as the master (S-M1). The vote supports a lease for at most {@code maxTtl} from then
  *     (S-M2). Empty if the node has no witnesses
- * @param predecessorLag how long other clients may still get votes from the server that this one replaced. A new holder waits that
- *     much longer for this incarnation (S-D3)
- * @param suspicion why the client assumes such a server although this one shows no promotion, in words an operator can act on; else empty
+ * @param predecessorLag how long other clients may still get votes from the server that this one replaced. A new holder
+ *     waits that much longer for this incarnation (S-D3)
+ * @param suspicion why the client assumes such a server although this one shows no promotion, in words an operator can
+ *     act on; else empty
  * @param confirmation present if a leader may keep its term on another server: see {@link Takeover#CONFIRMED}
  */
 public record Mandate(

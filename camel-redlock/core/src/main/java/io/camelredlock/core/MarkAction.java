@@ -10,9 +10,9 @@ import java.util.List;
  */
 public enum MarkAction {
     /**
-     * Renews the mark if less than half of the ttl is left. A node may report in {@link Answer#remainingMillis} how long ago
-     * the last {@link #CLEAR} of the name was: at least 1, or −1 if there was none. With a node that leaves it at 0, the
-     * engine sends no mark after the lease of its work has ended.
+     * Renews the mark if less than half of the ttl is left. A node may report in {@link Answer#remainingMillis} how
+     * long ago the last {@link #CLEAR} of the name was: at least 1, or −1 if there was none. With a node that leaves it
+     * at 0, the engine sends no mark after the lease of its work has ended.
      */
     READ,
     /** Raises the mark to at least the number, and keeps it for at least the ttl. */

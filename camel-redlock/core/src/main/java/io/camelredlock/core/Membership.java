@@ -34,7 +34,10 @@ public final class Membership {
 
     private static final int LIVES = 3;
 
-    /** The longest pause before a group is read again, for each of its members. So a whole group reads about 400 times a second at most. */
+    /**
+     * The longest pause before a group is read again, for each of its members. So a whole group reads about 400 times a
+     * second at most.
+     */
     private static final long PAUSE_PER_MEMBER_NANOS = Duration.ofMillis(5).toNanos();
 
     private final Resource list;
@@ -154,7 +157,8 @@ public final class Membership {
     /**
      * Asks the nodes for the members now. It waits for every node, for at most the node timeout.
      *
-     * @return the sorted ids that any node lists; fails with {@link QuorumUnreachableException} if too few nodes answered
+     * @return the sorted ids that any node lists; fails with {@link QuorumUnreachableException} if too few nodes
+     *     answered
      */
     public CompletionStage<Set<String>> read() {
         Command stand = stand(Duration.ZERO, "");

@@ -21,12 +21,17 @@ final class Shutdown {
 
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
 
-    /** How many node timeouts a closing engine waits: enough for a running attempt and its release, on a busy machine. */
+    /**
+     * How many node timeouts a closing engine waits: enough for a running attempt and its release, on a busy machine.
+     */
     private static final int ROUNDS = 4;
 
     private final Supplier<CompletableFuture<Void>> closeRest;
 
-    /** The elections to end. The references are weak, because the timers and attempts of a running election keep it alive. */
+    /**
+     * The elections to end. The references are weak, because the timers and attempts of a running election keep it
+     * alive.
+     */
     private final Set<LeaderElection> elections =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -63,7 +68,10 @@ final class Shutdown {
         return released;
     }
 
-    /** Waits and disconnects on this thread: the timer thread may be gone, and a node cannot be closed from its own thread. */
+    /**
+     * Waits and disconnects on this thread: the timer thread may be gone, and a node cannot be closed from its own
+     * thread.
+     */
     void run(NodeGroup nodes, Runnable whenClosed) {
         try {
             Duration longest =

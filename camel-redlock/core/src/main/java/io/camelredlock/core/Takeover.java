@@ -10,7 +10,9 @@ public enum Takeover {
     GUARDED,
     /** The new holder always waits. Use this mode if you trust neither the data nor the clocks of the nodes. */
     STRICT,
-    /** The new holder never waits. This is textbook Redlock, which is only as safe as the data and clocks of the nodes. */
+    /**
+     * The new holder never waits. This is textbook Redlock, which is only as safe as the data and clocks of the nodes.
+     */
     CLASSIC,
     /**
      * The new holder waits as with {@link #GUARDED}, but a leader keeps its term when its only Redis fails over or
@@ -24,12 +26,15 @@ public enum Takeover {
      */
     MARKER,
     /**
-     * Leaders behave as with {@link #CONFIRMED}. For all other leases, the wait after a fail-over or restart of the only Redis ends as
-     * soon as all members have reached the new server, and running leases go on (S-P).
+     * Leaders behave as with {@link #CONFIRMED}. For all other leases, the wait after a fail-over or restart of the
+     * only Redis ends as soon as all members have reached the new server, and running leases go on (S-P).
      */
     ROLL_CALL;
 
-    /** Returns whether a leader keeps its term when its only Redis fails over. Such a mode needs Sentinels or {@code addressLag}. */
+    /**
+     * Returns whether a leader keeps its term when its only Redis fails over. Such a mode needs Sentinels or {@code
+     * addressLag}.
+     */
     public boolean keepsTerms() {
         return switch (this) {
             case CONFIRMED, ROLL_CALL -> true;
@@ -37,7 +42,10 @@ public enum Takeover {
         };
     }
 
-    /** Returns whether a new holder ever waits for earlier leases. Such a mode checks the data and the clock of each node. */
+    /**
+     * Returns whether a new holder ever waits for earlier leases. Such a mode checks the data and the clock of each
+     * node.
+     */
     public boolean mayWait() {
         return switch (this) {
             case GUARDED, STRICT, CONFIRMED, MARKER, ROLL_CALL -> true;

@@ -17,7 +17,10 @@ public enum TakeoverCause {
     VANISHED_KEY,
     /** The server's clock moved against the member's. */
     CLOCK_STEP,
-    /** The server, the network or the member paused or was slow, so a step of the server's clock would have gone unnoticed. */
+    /**
+     * The server, the network or the member paused or was slow, so a step of the server's clock would have gone
+     * unnoticed.
+     */
     PAUSE,
     /** An operator released this lock by force, and its holder may not have noticed yet. */
     FORCED_RELEASE,
@@ -25,7 +28,9 @@ public enum TakeoverCause {
     UNCHECKED_SERVER,
     /** The member always waits: {@link Takeover#STRICT}. */
     STRICT,
-    /** An earlier leader may have kept its term on another server: {@link Takeover#CONFIRMED}. Only leaderships wait. */
+    /**
+     * An earlier leader may have kept its term on another server: {@link Takeover#CONFIRMED}. Only leaderships wait.
+     */
     UNCONFIRMED_MASTER,
     /** The member waits for the others to report, or until they can hold no lock: {@link Takeover#ROLL_CALL}. */
     ROLL_CALL

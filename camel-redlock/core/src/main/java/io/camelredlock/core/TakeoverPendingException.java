@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Thrown when the lock is free on a quorum, but a previous holder may stay active beyond the caller's timeout, for example because
- * nodes lost their data. The engine leaves no key behind. An attempt after {@link #remaining()} needs no wait, except with {@link
- * Takeover#STRICT} or on nodes that the engine cannot check. During a roll call, that time only says when to try again.
+ * Thrown when the lock is free on a quorum, but a previous holder may stay active beyond the caller's timeout, for
+ * example because nodes lost their data. The engine leaves no key behind. An attempt after {@link #remaining()} needs
+ * no wait, except with {@link Takeover#STRICT} or on nodes that the engine cannot check. During a roll call, that time
+ * only says when to try again.
  */
 public final class TakeoverPendingException extends RedlockException {
 

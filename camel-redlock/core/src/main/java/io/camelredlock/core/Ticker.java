@@ -5,14 +5,14 @@ package io.camelredlock.core;
 public interface Ticker {
 
     /**
-     * Returns nanoseconds since an arbitrary instant, for deadlines. The clock never goes back and keeps running while the
-     * machine is suspended (S-L1). Compare values only by their difference.
+     * Returns nanoseconds since an arbitrary instant, for deadlines. The clock never goes back and keeps running while
+     * the machine is suspended (S-L1). Compare values only by their difference.
      */
     long nanos();
 
     /**
-     * A cheaper {@link #nanos} that may not have noticed a suspension yet. It suits pauses and round starts, where a time
-     * that is too early is safe.
+     * A cheaper {@link #nanos} that may not have noticed a suspension yet. It suits pauses and round starts, where a
+     * time that is too early is safe.
      */
     default long nanosNotAhead() {
         return nanos();

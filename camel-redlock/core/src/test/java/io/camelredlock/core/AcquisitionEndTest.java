@@ -84,7 +84,10 @@ class AcquisitionEndTest {
                 .hasMessageContaining("too late");
     }
 
-    /** In {@code strict} a single attempt fails although a quorum grants it. Waiters must not wait for its keys to expire. */
+    /**
+     * In {@code strict} a single attempt fails although a quorum grants it. Waiters must not wait for its keys to
+     * expire.
+     */
     @Test
     @SuppressWarnings("FutureReturnValueIgnored") // The test checks only the effect on the nodes.
     void aFailedQuorumWakesItsWaiters() {

@@ -41,8 +41,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The architecture rules of all published modules: clocks and threads are injected, nothing is printed, and every failure
- * has a type. Exempt classes are listed here.
+ * The architecture rules of all published modules: clocks and threads are injected, nothing is printed, and every
+ * failure has a type. Exempt classes are listed here.
  */
 public final class HouseRules {
 
@@ -113,7 +113,9 @@ public final class HouseRules {
 
     private HouseRules() {}
 
-    /** A few classes that form one mechanism may call each other. A ban would only hide such a ring behind callbacks. */
+    /**
+     * A few classes that form one mechanism may call each other. A ban would only hide such a ring behind callbacks.
+     */
     public static ArchRule ringsAreSmall() {
         return classes().should(new SmallRings(4));
     }

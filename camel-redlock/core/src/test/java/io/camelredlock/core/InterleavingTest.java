@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs races on one lease in every order with at most two forced thread switches, or {@code -Dinterleavings=N}. A failure
- * names the order.
+ * Runs races on one lease in every order with at most two forced thread switches, or {@code -Dinterleavings=N}. A
+ * failure names the order.
  */
 @Tag("slow")
 class InterleavingTest {

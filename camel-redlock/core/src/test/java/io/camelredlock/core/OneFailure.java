@@ -10,7 +10,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Throws once, at the n-th call of one of an engine's dependencies, as if the machine were briefly short of memory or threads. */
+/**
+ * Throws once, at the n-th call of one of an engine's dependencies, as if the machine were briefly short of memory or
+ * threads.
+ */
 final class OneFailure {
 
     /** The dependencies of an engine. */

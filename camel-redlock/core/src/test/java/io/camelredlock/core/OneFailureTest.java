@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Injects one error at each call of each dependency in turn. Afterwards every future must be complete, listeners must know
- * the true state, and free locks must be available.
+ * Injects one error at each call of each dependency in turn. Afterwards every future must be complete, listeners must
+ * know the true state, and free locks must be available.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The scene collects the futures and checks them.
 @Tag("thorough")

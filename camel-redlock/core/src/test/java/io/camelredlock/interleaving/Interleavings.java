@@ -16,13 +16,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a scene again and again, each time with its threads mixed in another order, until all orders were had. Only one thread
- * runs at a time; it can be left for another at every {@link #step}, which {@link SteppingClasses} put before each look at
- * what threads share.
+ * Runs a scene again and again, each time with its threads mixed in another order, until all orders were had. Only one
+ * thread runs at a time; it can be left for another at every {@link #step}, which {@link SteppingClasses} put before
+ * each look at what threads share.
  *
- * <p>Left to themselves the threads take turns, a task each. An order departs from that at most so many times: nearly every race
- * needs one or two departures, and without a bound there is no end. (The idea: Emmi, Qadeer, Rakamarić, "Delay-bounded
- * scheduling", POPL 2011.)
+ * <p>Left to themselves the threads take turns, a task each. An order departs from that at most so many times: nearly
+ * every race needs one or two departures, and without a bound there is no end. (The idea: Emmi, Qadeer, Rakamarić,
+ * "Delay-bounded scheduling", POPL 2011.)
  */
 public final class Interleavings {
 

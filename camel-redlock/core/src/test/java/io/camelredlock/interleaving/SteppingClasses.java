@@ -14,9 +14,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Loads the classes of one package again, as they were compiled, but with an {@link Interleavings#step} before each look at what
- * threads can share: fields that are not final, and all of {@code java.util.concurrent}. What is done inside of a monitor, or of
- * a map's {@code compute}, is one step.
+ * Loads the classes of one package again, as they were compiled, but with an {@link Interleavings#step} before each
+ * look at what threads can share: fields that are not final, and all of {@code java.util.concurrent}. What is done
+ * inside of a monitor, or of a map's {@code compute}, is one step.
  */
 public final class SteppingClasses extends ClassLoader {
 

@@ -44,7 +44,9 @@ public final class Twins<C> {
         return this;
     }
 
-    /** Fails at differences that no rule allows. Returns the run without the feature, to check that the case took place. */
+    /**
+     * Fails at differences that no rule allows. Returns the run without the feature, to check that the case took place.
+     */
     public Observations compare(C played, Application application) throws Exception {
         Observations without = new Observations();
         Observations with = new Observations();
@@ -75,7 +77,8 @@ public final class Twins<C> {
     }
 
     /**
-     * Fails unless each rule has a row, each row has a rule, and a case has shown each of them. Call it after the cases.
+     * Fails unless each rule has a row, each row has a rule, and a case has shown each of them. Call it after the
+     * cases.
      *
      * @param features picks the rows of this test by their first column
      */

@@ -34,12 +34,18 @@ public final class JedisOptionsBuilder {
 
     JedisOptionsBuilder() {}
 
-    /** Sets the addresses of Redis; see {@link JedisOptions#nodes()}. One string may hold several, with commas between them. */
+    /**
+     * Sets the addresses of Redis; see {@link JedisOptions#nodes()}. One string may hold several, with commas between
+     * them.
+     */
     public JedisOptionsBuilder nodes(String... value) {
         return nodes(List.of(value));
     }
 
-    /** Sets the addresses of Redis; see {@link JedisOptions#nodes()}. One string may hold several, with commas between them. */
+    /**
+     * Sets the addresses of Redis; see {@link JedisOptions#nodes()}. One string may hold several, with commas between
+     * them.
+     */
     public JedisOptionsBuilder nodes(List<String> value) {
         nodes = List.copyOf(value);
         return this;
@@ -116,7 +122,9 @@ public final class JedisOptionsBuilder {
         return this;
     }
 
-    /** Sets whether the addresses belong to proxies such as twemproxy; see {@link JedisOptions#proxy()} for the limits. */
+    /**
+     * Sets whether the addresses belong to proxies such as twemproxy; see {@link JedisOptions#proxy()} for the limits.
+     */
     public JedisOptionsBuilder proxy(boolean value) {
         proxy = value;
         return this;
@@ -134,7 +142,10 @@ public final class JedisOptionsBuilder {
         return this;
     }
 
-    /** Sets how long an address may still lead to the old server after a fail-over; see {@link JedisOptions#addressLag()}. */
+    /**
+     * Sets how long an address may still lead to the old server after a fail-over; see {@link
+     * JedisOptions#addressLag()}.
+     */
     public JedisOptionsBuilder addressLag(@Nullable Duration value) {
         addressLag = value;
         return this;
@@ -146,7 +157,9 @@ public final class JedisOptionsBuilder {
         return this;
     }
 
-    /** Sets the password on the Sentinels. If it is empty, Sentinels that require one get the credentials of the nodes. */
+    /**
+     * Sets the password on the Sentinels. If it is empty, Sentinels that require one get the credentials of the nodes.
+     */
     public JedisOptionsBuilder sentinelPassword(String value) {
         sentinelPassword = value;
         return this;

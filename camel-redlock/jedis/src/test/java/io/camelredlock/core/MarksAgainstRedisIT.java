@@ -27,8 +27,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /**
- * The model server and a real one give the same answers to random commands on marks. Time passes in whole hours, by ageing the
- * stored keys, and every limit lies between two hours, so the real clock decides nothing.
+ * The model server and a real one give the same answers to random commands on marks. Time passes in whole hours, by
+ * ageing the stored keys, and every limit lies between two hours, so the real clock decides nothing.
  */
 @Tag("servers")
 class MarksAgainstRedisIT {

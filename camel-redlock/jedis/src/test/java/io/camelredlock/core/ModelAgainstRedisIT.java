@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The model server, on which simulation rests, gives the same answers as a real one to the same commands, whatever happens to the
- * keys in between. {@code -Dmodel.steps=N} for more, {@code -Dmodel.seed=S} for others.
+ * The model server, on which simulation rests, gives the same answers as a real one to the same commands, whatever
+ * happens to the keys in between. {@code -Dmodel.steps=N} for more, {@code -Dmodel.seed=S} for others.
  */
 @Tag("servers")
 class ModelAgainstRedisIT {

@@ -45,7 +45,9 @@ final class RandomSteps {
         this.random = random;
     }
 
-    /** An unreleased end must outlast the loss of its hash, and later releases. Chance hardly ever finds these steps. */
+    /**
+     * An unreleased end must outlast the loss of its hash, and later releases. Chance hardly ever finds these steps.
+     */
     void keepUnreleasedEnd(String where) {
         Resource name = LOCKS.get(0);
         BiConsumer<Verb, Integer> step =
@@ -79,7 +81,10 @@ final class RandomSteps {
         }
     }
 
-    /** Other steps soon leave an unreleased grant on each name. Here three clients take a name without one, and it loses keys in between. */
+    /**
+     * Other steps soon leave an unreleased grant on each name. Here three clients take a name without one, and it loses
+     * keys in between.
+     */
     private void useNewName(String where) {
         Resource name = LOCKS.get(random.nextInt(LOCKS.size()));
         both.deleteAll(name);

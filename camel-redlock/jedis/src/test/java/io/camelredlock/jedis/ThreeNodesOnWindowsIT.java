@@ -7,7 +7,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The contract on three nodes. It is no nested class, because a selection that also names methods would leave that out. */
+/**
+ * The contract on three nodes. It is no nested class, because a selection that also names methods would leave that out.
+ */
 @Tag("slow")
 @Tag("scenario")
 @EnabledOnOs(OS.WINDOWS)

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Drills the rows of src-docs/reference/sources.md as printed, on Spring Boot. {@code -Dsources.only=MQTT.*} picks rows by their first cell. */
+/**
+ * Drills the rows of src-docs/reference/sources.md as printed, on Spring Boot. {@code -Dsources.only=MQTT.*} picks rows
+ * by their first cell.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("sources")

@@ -24,12 +24,17 @@ import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.retry.interceptor.RetryOperationsInterceptor;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** An application with our starter, whose clients Spring Boot makes. It gets only addresses, and what the row's section prints. */
+/**
+ * An application with our starter, whose clients Spring Boot makes. It gets only addresses, and what the row's section
+ * prints.
+ */
 final class SpringBoot implements Platform {
 
     static final String DATABASE = "spring.datasource.url";
 
-    /** The modules of Spring Boot that an application has only if it has this address. All rows share one class path. */
+    /**
+     * The modules of Spring Boot that an application has only if it has this address. All rows share one class path.
+     */
     private static final Map<String, String> MODULES = Map.of(
             DATABASE,
             "jdbc|hibernate|data",
@@ -93,7 +98,10 @@ final class SpringBoot implements Platform {
         }
     }
 
-    /** camel-spring-rabbitmq 4.17.0 wants the type that the builder returned before Spring AMQP 4, so the page's bean gets a shell. */
+    /**
+     * camel-spring-rabbitmq 4.17.0 wants the type that the builder returned before Spring AMQP 4, so the page's bean
+     * gets a shell.
+     */
     private static RetryOperationsInterceptor requeue() {
         var requeue = RetryInterceptorBuilder.stateless()
                 .recoverer(new ImmediateRequeueMessageRecoverer())

@@ -33,9 +33,11 @@ import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 
 /**
- * The application that a user builds from a row: members with default options, whose route checks each item and then stores it.
+ * The application that a user builds from a row: members with default options, whose route checks each item and then
+ * stores it.
  *
- * @param properties has the values of the placeholders. If it has a {@code table}, the route also writes each item there
+ * @param properties has the values of the placeholders. If it has a {@code table}, the route also writes each item
+ *     there
  * @param begun hears of each item whose check begins in this JVM
  * @param stored hears of each item that any member stores
  */

@@ -26,7 +26,10 @@ import org.springframework.amqp.rabbit.config.RetryInterceptorBuilder;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.retry.ImmediateRequeueMessageRecoverer;
 
-/** Runs the cures of the findings about Kafka, RabbitMQ and MQTT on a calm day, with a bad item, and through a lost lease. */
+/**
+ * Runs the cures of the findings about Kafka, RabbitMQ and MQTT on a calm day, with a bad item, and through a lost
+ * lease.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("sources")

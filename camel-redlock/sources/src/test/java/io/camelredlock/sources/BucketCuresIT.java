@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -26,7 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Runs the cure of s3-keeps-objects-in-progress on a real server, also beside steps that free the consumer's thread. */
+/**
+ * Runs the cure of s3-keeps-objects-in-progress on a real server, also beside steps that free the consumer's thread.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("sources")

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -35,8 +34,8 @@ import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowingConsumer;
 
 /**
- * Two members with default options, whose route follows the cure of a finding. Unlike the drill, it ends a lease while a known
- * item is in a known step, so a test can say exactly what a cure saves.
+ * Two members with default options, whose route follows the cure of a finding. Unlike the drill, it ends a lease while
+ * a known item is in a known step, so a test can say exactly what a cure saves.
  */
 final class CureRun implements AutoCloseable {
 
@@ -131,21 +130,17 @@ final class CureRun implements AutoCloseable {
 
     /** A topic keeps nothing before its first subscription, so this sends the item 0 until one arrives. */
     CureRun awaitSubscription() {
-        await("a subscription")
-                .pollInterval(Duration.ofMillis(500))
-                .until(() -> {
-                    send(0, 0);
-                    return stored.contains(0);
-                });
+        await("a subscription").pollInterval(Duration.ofMillis(500)).until(() -> {
+            send(0, 0);
+            return stored.contains(0);
+        });
         return this;
     }
 
     void playCalmDay() {
         send(1, CUT - 2);
-        await()
-                .untilAsserted(() -> assertThat(stored)
-                        .filteredOn(item -> item > 0)
-                        .containsExactlyInAnyOrderElementsOf(items(1, CUT - 2)));
+        await().untilAsserted(() ->
+                assertThat(stored).filteredOn(item -> item > 0).containsExactlyInAnyOrderElementsOf(items(1, CUT - 2)));
     }
 
     void playBadItem() {
@@ -185,12 +180,10 @@ final class CureRun implements AutoCloseable {
     /** Returns what a route that keeps its order has lost, once a later item has passed it. */
     List<Integer> lost() {
         AtomicInteger later = new AtomicInteger(LAST);
-        await("a later item")
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> {
-                    sender.accept(Integer.toString(later.incrementAndGet()));
-                    return stored.stream().anyMatch(item -> item > LAST);
-                });
+        await("a later item").pollInterval(Duration.ofSeconds(1)).until(() -> {
+            sender.accept(Integer.toString(later.incrementAndGet()));
+            return stored.stream().anyMatch(item -> item > LAST);
+        });
         return items(CUT, LAST).stream().filter(item -> !stored.contains(item)).toList();
     }
 

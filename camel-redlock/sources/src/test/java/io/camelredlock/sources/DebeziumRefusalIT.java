@@ -41,7 +41,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The only member with the manual's Debezium route loses its lease amid a batch, and must then read on in its next term. */
+/**
+ * The only member with the manual's Debezium route loses its lease amid a batch, and must then read on in its next
+ * term.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("sources")
@@ -136,7 +139,9 @@ final class DebeziumRefusalIT {
         assertThat(lost()).isEmpty();
     }
 
-    /** An open transaction holds up the creation of the slot, and Debezium refuses to stop an engine that is starting. */
+    /**
+     * An open transaction holds up the creation of the slot, and Debezium refuses to stop an engine that is starting.
+     */
     @Test
     void anEngineThatOutlivesItsTermEndsAtItsFirstRow() throws Exception {
         DriverManagerDataSource database = new DriverManagerDataSource(table.url());
@@ -169,10 +174,9 @@ final class DebeziumRefusalIT {
     }
 
     private void awaitOneThreadOfTheConsumer() {
-        await()
-                .untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
-                        .map(Thread::getName)
-                        .containsOnlyOnce(name + " DebeziumConsumer"));
+        await().untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+                .map(Thread::getName)
+                .containsOnlyOnce(name + " DebeziumConsumer"));
     }
 
     /** The policy refuses a row before the first step, so no error handler gets it. */

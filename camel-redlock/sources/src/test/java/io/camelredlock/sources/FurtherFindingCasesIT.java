@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Runs those of the {@link FindingCases} whose components only this module has. No route starts, and only S3 needs its server. */
+/**
+ * Runs those of the {@link FindingCases} whose components only this module has. No route starts, and only S3 needs its
+ * server.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("sources")

@@ -19,8 +19,8 @@ import org.apache.camel.Processor;
 import org.apache.camel.model.RouteDefinition;
 
 /**
- * A benchmark: how many records a second a route without work reads with each way to commit. They take turns on one broker with
- * default settings, each time with a new group.
+ * A benchmark: how many records a second a route without work reads with each way to commit. They take turns on one
+ * broker with default settings, each time with a new group.
  */
 final class KafkaCommitCost {
 

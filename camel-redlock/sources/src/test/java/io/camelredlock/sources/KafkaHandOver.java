@@ -19,8 +19,9 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 
 /**
- * A benchmark: how long the manual's Kafka route stands still when its leader stops, with the default {@code pollTimeoutMs} and
- * the advised one. They take turns on one broker with default settings, each with a group of its own. It is here because only this module has a broker.
+ * A benchmark: how long the manual's Kafka route stands still when its leader stops, with the default {@code
+ * pollTimeoutMs} and the advised one. They take turns on one broker with default settings, each with a group of its
+ * own. It is here because only this module has a broker.
  */
 final class KafkaHandOver {
 

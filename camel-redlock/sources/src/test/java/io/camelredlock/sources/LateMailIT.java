@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -37,8 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The last step of the manual's IMAP route ignores interrupts, and ends after a lost lease. By then Camel's stop has expunged the
- * finished mails, so the number of the running mail belongs to one that nobody has read.
+ * The last step of the manual's IMAP route ignores interrupts, and ends after a lost lease. By then Camel's stop has
+ * expunged the finished mails, so the number of the running mail belongs to one that nobody has read.
  */
 @Tag("slow")
 @Tag("scenario")

@@ -18,7 +18,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Properties;
 
-/** The inbox of Debian's Dovecot, with a mail for each item. Only root can start it, because it keeps the mails as another user. */
+/**
+ * The inbox of Debian's Dovecot, with a mail for each item. Only root can start it, because it keeps the mails as
+ * another user.
+ */
 final class MailSource implements Source {
 
     private static final String USER = "camel";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
-import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -155,8 +154,7 @@ final class PollerCuresIT {
 
         run.assertThatNothingIsLost();
 
-        await()
-                .untilAsserted(() ->
-                        assertThat(sql.queryForList("select * from orders")).isEmpty());
+        await().untilAsserted(() ->
+                assertThat(sql.queryForList("select * from orders")).isEmpty());
     }
 }

@@ -18,10 +18,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.camel.CamelContext;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/** The drill of one row on its server, with all events, and then the restart of that server. It tolerates what the row admits. */
+/**
+ * The drill of one row on its server, with all events, and then the restart of that server. It tolerates what the row
+ * admits.
+ */
 final class Rehearsal {
 
-    /** Enough for a login on a busy machine, but less than the 45 s after which Kafka or Camel gives up on a consumer. */
+    /**
+     * Enough for a login on a busy machine, but less than the 45 s after which Kafka or Camel gives up on a consumer.
+     */
     private static final Duration LONG_PATIENCE = Duration.ofSeconds(30);
 
     /** The drill waits up to twice its patience for each loss, and some rows admit one at every event. */

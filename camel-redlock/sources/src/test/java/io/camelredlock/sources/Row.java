@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A row of the manual's table of sources, with the section that it links to. The drills have no options and no tolerances of their own,
- * so they cannot differ from the page. In a cell, only a bold "loses" or "repeats" counts, and "up to N" behind it limits the items of
- * each event.
+ * A row of the manual's table of sources, with the section that it links to. The drills have no options and no
+ * tolerances of their own, so they cannot differ from the page. In a cell, only a bold "loses" or "repeats" counts, and
+ * "up to N" behind it limits the items of each event.
  *
  * @param section has the URI in a code block, a sentence that begins with "Add" and one that begins with "Tested with"
  */

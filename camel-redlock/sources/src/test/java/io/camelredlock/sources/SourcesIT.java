@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Drills rows of src-docs/reference/sources.md as printed, on plain Camel: Kafka, JMS, and those that {@code BootSourcesIT} leaves out.
- * {@code -Dsources.only=MQTT.*} picks other rows by their first cell.
+ * Drills rows of src-docs/reference/sources.md as printed, on plain Camel: Kafka, JMS, and those that {@code
+ * BootSourcesIT} leaves out. {@code -Dsources.only=MQTT.*} picks other rows by their first cell.
  */
 @Tag("slow")
 @Tag("scenario")

@@ -11,7 +11,8 @@ import java.lang.annotation.Target;
  * Runs each tick of a {@code @Scheduled} method on one member, and repeats a run that was cut off. The method must
  * return void, and be neither private, final nor {@code @Async}. A call from your own code runs the method as it is.
  *
- * <p>The method stays on its scheduler, and may have several cron schedules. {@link CurrentTick} tells it about its run.
+ * <p>The method stays on its scheduler, and may have several cron schedules. {@link CurrentTick} tells it about its
+ * run.
  *
  * <p>One member writes this report each night. The application also needs {@code @EnableScheduling}.
  *
@@ -29,7 +30,10 @@ import java.lang.annotation.Target;
 @Target(ElementType.METHOD)
 public @interface OncePerTick {
 
-    /** The name of the job and of its lock, the same on all members. It may have properties as <code>${…}</code>, but no <code>#{…}</code>. */
+    /**
+     * The name of the job and of its lock, the same on all members. It may have properties as <code>${…}</code>, but no
+     * <code>#{…}</code>.
+     */
     String value();
 
     /** The age, such as {@code 6h}, up to which a member runs the latest tick that all have missed. Off by default. */

@@ -21,8 +21,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Connection details that replace {@code spring.data.redis}, as those of {@code @ServiceConnection} and Docker Compose support do. It uses
- * reflection because Spring Boot 3 and 4 have different interfaces for them.
+ * Connection details that replace {@code spring.data.redis}, as those of {@code @ServiceConnection} and Docker Compose
+ * support do. It uses reflection because Spring Boot 3 and 4 have different interfaces for them.
  *
  * @param bean the details, or one of their parts
  * @param type the public type that declares its getters

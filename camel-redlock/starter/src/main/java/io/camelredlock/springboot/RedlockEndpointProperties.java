@@ -7,7 +7,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The properties of the actuator endpoint.
  *
- * @param allowActions whether callers of the endpoint may free locks, resign, and abandon, disable and enable namespaces
+ * @param allowActions whether callers of the endpoint may free locks, resign, and abandon, disable and enable
+ *     namespaces
  */
 @ConfigurationProperties(RedlockEndpointProperties.PREFIX)
 record RedlockEndpointProperties(@DefaultValue("false") boolean allowActions) {

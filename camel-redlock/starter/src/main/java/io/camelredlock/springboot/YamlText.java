@@ -16,8 +16,8 @@ import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.boot.origin.TextResourceOrigin;
 
 /**
- * Warns of text that YAML has changed, such as {@code no} to {@code false} or {@code 010} to {@code 8}. The changed value stays,
- * because running members use it.
+ * Warns of text that YAML has changed, such as {@code no} to {@code false} or {@code 010} to {@code 8}. The changed
+ * value stays, because running members use it.
  */
 final class YamlText {
 

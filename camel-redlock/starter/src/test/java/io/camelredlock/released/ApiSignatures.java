@@ -18,13 +18,18 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** Describes a type by the facts that a program can rely on, one line each: kind, supertypes, public and protected members. */
+/**
+ * Describes a type by the facts that a program can rely on, one line each: kind, supertypes, public and protected
+ * members.
+ */
 record ApiSignatures(Class<?> type) {
 
     static final String INDENT = "  ";
     static final String ABSTRACT = "abstract ";
 
-    /** Prints the list for the jar that is the only argument. The jar and its dependencies must be on the class path. */
+    /**
+     * Prints the list for the jar that is the only argument. The jar and its dependencies must be on the class path.
+     */
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         try (JarFile jar = new JarFile(arguments[0])) {
             List<String> files = jar.stream()

@@ -89,7 +89,9 @@ final class ReleasedApiTest {
                 .toList();
     }
 
-    /** Such an interface may move. The list also has the methods that the type inherits from it, and those must stay. */
+    /**
+     * Such an interface may move. The list also has the methods that the type inherits from it, and those must stay.
+     */
     private static boolean namesInternalInterface(String line) {
         return line.startsWith("is a internal.") && !line.endsWith(".OptionConfigurer");
     }

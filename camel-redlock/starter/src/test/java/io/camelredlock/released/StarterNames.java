@@ -13,8 +13,8 @@ import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 
 /**
- * The API of the starter, apart from its annotation: its properties, and the auto-configurations that applications name in
- * {@code spring.autoconfigure.exclude}.
+ * The API of the starter, apart from its annotation: its properties, and the auto-configurations that applications name
+ * in {@code spring.autoconfigure.exclude}.
  */
 final class StarterNames {
 

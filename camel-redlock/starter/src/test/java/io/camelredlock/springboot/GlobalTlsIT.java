@@ -33,7 +33,10 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
-/** {@code camel.ssl.*} and SSL bundles apply to the cluster service. The server's certificate is in no other trust store. */
+/**
+ * {@code camel.ssl.*} and SSL bundles apply to the cluster service. The server's certificate is in no other trust
+ * store.
+ */
 @Tag("thorough")
 final class GlobalTlsIT {
 

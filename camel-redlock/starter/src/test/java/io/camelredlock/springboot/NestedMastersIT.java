@@ -35,7 +35,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-/** Follows src-docs/guides/switching.md on Spring Boot. {@code ClusterServiceSwitchIT} has the faults, on Camel Main. */
+/**
+ * Follows src-docs/guides/switching.md on Spring Boot. {@code ClusterServiceSwitchIT} has the faults, on Camel Main.
+ */
 @Tag("slow")
 @Tag("lengthy")
 final class NestedMastersIT {

@@ -19,7 +19,10 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A member that calls a partner for each file, each message and each tick. The partner is a file that all members append to. */
+/**
+ * A member that calls a partner for each file, each message and each tick. The partner is a file that all members
+ * append to.
+ */
 @EnableAutoConfiguration
 @EnableScheduling
 class PartnerImport {

@@ -41,7 +41,9 @@ import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
-/** Compares the cluster service with the connection factory that Spring Boot creates for Spring Data. Neither connects. */
+/**
+ * Compares the cluster service with the connection factory that Spring Boot creates for Spring Data. Neither connects.
+ */
 @Tag("thorough")
 final class SameRedisAsSpringDataTest {
 
@@ -99,7 +101,10 @@ final class SameRedisAsSpringDataTest {
         assertThat(warnings()).isEmpty();
     }
 
-    /** Spring Data turns TLS on for it in Spring Boot 3.5.10, but not in 3.5.16. Following that would drop TLS without a word. */
+    /**
+     * Spring Data turns TLS on for it in Spring Boot 3.5.10, but not in 3.5.16. Following that would drop TLS without a
+     * word.
+     */
     @Test
     void anEmptyBundleNameTurnsTlsOnInEverySpringBoot3() {
         boolean isBoot3 = SpringBootVersion.getVersion().startsWith("3.");
@@ -146,7 +151,10 @@ final class SameRedisAsSpringDataTest {
         assertThat(warnings()).isEmpty();
     }
 
-    /** A change of the database would split the election during a rolling upgrade, and one of the login could lock members out. */
+    /**
+     * A change of the database would split the election during a rolling upgrade, and one of the login could lock
+     * members out.
+     */
     @ParameterizedTest
     @CsvSource({
         "url=redis://r1:7000 database=2, database, 2, ''",

@@ -26,7 +26,10 @@ final class SpringData {
 
     private SpringData() {}
 
-    /** Registers connection details with these properties. A map stands for a nested object, and {@code host:port} for a node. */
+    /**
+     * Registers connection details with these properties. A map stands for a nested object, and {@code host:port} for a
+     * node.
+     */
     static void registerDetails(BeanDefinitionRegistry beans, Map<String, ?> properties) {
         register(beans, DETAILS, properties);
     }

@@ -188,7 +188,9 @@ final class SpringDataRedisTest {
                         settings.replaceAll("\\S+", "spring.data.redis.$0").split(" "));
     }
 
-    /** Registers the bean as late as a {@code @Bean} method would, which could name the type of only one Spring Boot. */
+    /**
+     * Registers the bean as late as a {@code @Bean} method would, which could name the type of only one Spring Boot.
+     */
     @Configuration(proxyBeanMethods = false)
     @Import(OwnDetails.Registrar.class)
     static class OwnDetails {

@@ -41,7 +41,9 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Users log in over HTTP, and Spring Security passes each on to new threads. The first request creates the component. */
+/**
+ * Users log in over HTTP, and Spring Security passes each on to new threads. The first request creates the component.
+ */
 @Tag("slow")
 @Tag("lengthy")
 @Tag("camel-contract")

@@ -41,9 +41,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
- * Two applications with {@code takeover=confirmed} run {@code master:} routes while their Redis fails over again and again. A timer
- * counts from 1 each time that it starts, so consecutive numbers from one member show that its route never stopped. The cases mostly wait,
- * so they run side by side.
+ * Two applications with {@code takeover=confirmed} run {@code master:} routes while their Redis fails over again and
+ * again. A timer counts from 1 each time that it starts, so consecutive numbers from one member show that its route
+ * never stopped. The cases mostly wait, so they run side by side.
  */
 @Tag("after-camel-4.14")
 @Tag("slow")

@@ -8,8 +8,8 @@ import org.springframework.context.EnvironmentAware;
 import org.springframework.core.env.Environment;
 
 /**
- * Spring Boot would start Artemis in every test, and set up Spring Security, WebFlux, Jersey and springdoc. A list in the properties would
- * miss the tests that bring their own settings.
+ * Spring Boot would start Artemis in every test, and set up Spring Security, WebFlux, Jersey and springdoc. A list in
+ * the properties would miss the tests that bring their own settings.
  */
 final class UnaskedAutoConfigurations implements AutoConfigurationImportFilter, EnvironmentAware {
 

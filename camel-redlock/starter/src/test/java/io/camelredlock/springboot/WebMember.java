@@ -18,7 +18,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.core.env.Environment;
 
-/** A member with the runbook's properties. It has a JVM of its own, because Spring Boot chooses the web stack by the class path. */
+/**
+ * A member with the runbook's properties. It has a JVM of its own, because Spring Boot chooses the web stack by the
+ * class path.
+ */
 final class WebMember implements AutoCloseable {
 
     private static final String PORTS = "ports ";

@@ -29,7 +29,10 @@ public final class FaultProxy implements AutoCloseable {
         return new FaultProxy(ProxyLoop.start(host, port));
     }
 
-    /** Sends new connections to another node and leaves open ones where they are, as a DNS name or a Kubernetes service does. */
+    /**
+     * Sends new connections to another node and leaves open ones where they are, as a DNS name or a Kubernetes service
+     * does.
+     */
     public void moveTo(RedisNode node) {
         loop.execute(() -> loop.moveTo(new InetSocketAddress(node.host(), node.port())));
     }
@@ -106,7 +109,9 @@ public final class FaultProxy implements AutoCloseable {
         loop.execute(() -> faults.dropReplies(count));
     }
 
-    /** Replaces the next {@code count} replies by a reset. The client cannot know that the node executed its command. */
+    /**
+     * Replaces the next {@code count} replies by a reset. The client cannot know that the node executed its command.
+     */
     public void resetBeforeReply(int count) {
         loop.execute(() -> faults.resetBeforeReply(count));
     }

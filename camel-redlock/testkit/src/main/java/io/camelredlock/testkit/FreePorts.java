@@ -9,8 +9,8 @@ public final class FreePorts {
     private FreePorts() {}
 
     /**
-     * Returns a port that is free on 127.0.0.1. Unlike a port from {@code new ServerSocket(0)}, it does not go to the next caller or to an outgoing
-     * connection before your server has bound it.
+     * Returns a port that is free on 127.0.0.1. Unlike a port from {@code new ServerSocket(0)}, it does not go to the
+     * next caller or to an outgoing connection before your server has bound it.
      */
     public static int next() {
         return Ports.free();

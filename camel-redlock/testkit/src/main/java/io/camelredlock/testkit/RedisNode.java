@@ -77,7 +77,9 @@ public final class RedisNode {
         }
     }
 
-    /** Stops the process (SIGSTOP). The kernel still accepts connections, but nothing is answered until {@link #thaw}. */
+    /**
+     * Stops the process (SIGSTOP). The kernel still accepts connections, but nothing is answered until {@link #thaw}.
+     */
     public void freeze() {
         server.freeze();
         frozen = true;
@@ -107,7 +109,10 @@ public final class RedisNode {
         server.restartEmpty();
     }
 
-    /** Cuts all clients off, without closing anything, until {@link #reconnect}; needs {@link RedisNodes.Builder#proxied}. */
+    /**
+     * Cuts all clients off, without closing anything, until {@link #reconnect}; needs {@link
+     * RedisNodes.Builder#proxied}.
+     */
     public void cutOff() {
         proxy().cut();
     }
@@ -153,7 +158,10 @@ public final class RedisNode {
         }
     }
 
-    /** Sends one command as it would be typed, such as {@code command("CONFIG", "SET", "maxclients", "10")}; texts of the reply are strings. */
+    /**
+     * Sends one command as it would be typed, such as {@code command("CONFIG", "SET", "maxclients", "10")}; texts of
+     * the reply are strings.
+     */
     public Object command(String name, String... arguments) {
         return SafeEncoder.encodeObject(ask(jedis -> jedis.sendCommand(() -> SafeEncoder.encode(name), arguments)));
     }

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Jedis;
 
 /**
- * Redis masters that start and stop together: independent ones, those of Sentinel groups, or those of a Redis Cluster. They stop
- * with the JVM at the latest.
+ * Redis masters that start and stop together: independent ones, those of Sentinel groups, or those of a Redis Cluster.
+ * They stop with the JVM at the latest.
  *
  * <p>Several threads may use this class as long as they touch different nodes.
  */
@@ -57,7 +57,9 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         return masters.get(index);
     }
 
-    /** Returns the masters as of the start or the last {@link #recover}. {@link Replication#master} follows fail-overs. */
+    /**
+     * Returns the masters as of the start or the last {@link #recover}. {@link Replication#master} follows fail-overs.
+     */
     public List<RedisNode> all() {
         return masters;
     }
@@ -95,14 +97,19 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         return masters.stream();
     }
 
-    /** Starts a proxy in front of each master, for faults that hit one client only. The proxies close with the nodes. */
+    /**
+     * Starts a proxy in front of each master, for faults that hit one client only. The proxies close with the nodes.
+     */
     public NodeLinks links() {
         NodeLinks ofOneClient = new NodeLinks(stream().map(RedisNode::newProxy).toList());
         links.add(ofOneClient);
         return ofOneClient;
     }
 
-    /** Undoes all faults but CONFIG SET and promotions: thaws and restarts the nodes, empties them and marks them as at the start. */
+    /**
+     * Undoes all faults but CONFIG SET and promotions: thaws and restarts the nodes, empties them and marks them as at
+     * the start.
+     */
     public void recover() {
         links.forEach(NodeLinks::restore);
         if (shards != null) {
@@ -169,19 +176,26 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
             return this;
         }
 
-        /** Gives each master a replica and starts three Sentinels. The groups are named mymaster, mymaster1 and so on. */
+        /**
+         * Gives each master a replica and starts three Sentinels. The groups are named mymaster, mymaster1 and so on.
+         */
         public Builder sentinel() {
             this.layout = Layout.SENTINEL;
             return this;
         }
 
-        /** Gives each master a replica and joins them in a Redis Cluster. Automatic fail-over requires three masters. */
+        /**
+         * Gives each master a replica and joins them in a Redis Cluster. Automatic fail-over requires three masters.
+         */
         public Builder cluster() {
             this.layout = Layout.CLUSTER;
             return this;
         }
 
-        /** Sets Sentinel's {@code down-after-milliseconds} or the {@code cluster-node-timeout}. The default is two seconds. */
+        /**
+         * Sets Sentinel's {@code down-after-milliseconds} or the {@code cluster-node-timeout}. The default is two
+         * seconds.
+         */
         public Builder failureTimeout(Duration timeout) {
             if (timeout.toMillis() < 1) {
                 throw new IllegalArgumentException("failureTimeout: " + timeout + " is less than 1 ms");
@@ -190,7 +204,10 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
             return this;
         }
 
-        /** Sets the source of independent masters, overriding the system properties. Replicated nodes are always embedded. */
+        /**
+         * Sets the source of independent masters, overriding the system properties. Replicated nodes are always
+         * embedded.
+         */
         public Builder backend(RedisBackend backend) {
             this.backend = backend;
             return this;
@@ -227,16 +244,19 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         }
 
         /**
-         * Marks the masters as known to be empty for engines with these key prefixes, in database 0, so that the first holder does
-         * not wait. The default, {@code redlock:}, also covers engines of this JVM with any other prefix or database. Independent
-         * masters are marked only if redlock-jedis is on the class path.
+         * Marks the masters as known to be empty for engines with these key prefixes, in database 0, so that the first
+         * holder does not wait. The default, {@code redlock:}, also covers engines of this JVM with any other prefix or
+         * database. Independent masters are marked only if redlock-jedis is on the class path.
          */
         public Builder knownEmptyFor(String... keyPrefixes) {
             this.keyPrefixes = List.of(keyPrefixes);
             return this;
         }
 
-        /** Replaces {@link #knownEmptyFor} by a function that marks a master at the start and after each {@link RedisNodes#recover}. */
+        /**
+         * Replaces {@link #knownEmptyFor} by a function that marks a master at the start and after each {@link
+         * RedisNodes#recover}.
+         */
         public Builder knownEmpty(Consumer<Jedis> marker) {
             this.marker = marker;
             return knownEmptyFor();

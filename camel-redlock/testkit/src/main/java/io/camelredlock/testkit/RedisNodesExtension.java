@@ -14,9 +14,9 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Redis nodes for JUnit 5 tests. Registered by a static field they live as long as the class and are healed and emptied before each
- * test; registered by an instance field every test gets fresh ones. A parameter of type {@link RedisNodes} is filled in. With
- * {@code @ExtendWith} there are three embedded nodes per class.
+ * Redis nodes for JUnit 5 tests. Registered by a static field they live as long as the class and are healed and emptied
+ * before each test; registered by an instance field every test gets fresh ones. A parameter of type {@link RedisNodes}
+ * is filled in. With {@code @ExtendWith} there are three embedded nodes per class.
  *
  * <p>A {@link NotPossibleHereException} skips the test. Tests that share the nodes must not run in
  * parallel.

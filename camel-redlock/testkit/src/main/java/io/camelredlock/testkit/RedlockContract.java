@@ -55,8 +55,8 @@ public abstract class RedlockContract
     protected RedlockContract() {}
 
     /**
-     * Makes an engine; the contract closes it. All engines of a test belong to one cluster, although not all reach its nodes at the
-     * same addresses.
+     * Makes an engine; the contract closes it. All engines of a test belong to one cluster, although not all reach its
+     * nodes at the same addresses.
      *
      * @param addresses the value for the option {@code nodes}
      * @param keyPrefix the prefix of all lock keys; may be empty

@@ -16,15 +16,17 @@
  * }
  * }</pre>
  *
- * <p>Outside of JUnit: {@code try (RedisNodes nodes = RedisNodes.start(5)) { ... }}. {@link io.camelredlock.testkit.FaultProxy}
- * delays, cuts or breaks the connections of a client; {@link io.camelredlock.testkit.JvmProcess} runs a main
- * class in a JVM of its own that can be frozen and killed. No process started here outlives the JVM that started it.
+ * <p>Outside of JUnit: {@code try (RedisNodes nodes = RedisNodes.start(5)) { ... }}. {@link
+ * io.camelredlock.testkit.FaultProxy} delays, cuts or breaks the connections of a client; {@link
+ * io.camelredlock.testkit.JvmProcess} runs a main class in a JVM of its own that can be frozen and killed. No process
+ * started here outlives the JVM that started it.
  *
  * <p>{@code builder().sentinel()} and {@code builder().cluster()} start replicated masters, which
  * {@link io.camelredlock.testkit.Replication} fails over.
  *
  * <p>{@link io.camelredlock.testkit.LeaderChangeDrill} rehearses changes of leader on a route of your application.
- * {@link io.camelredlock.testkit.BeanDrill} rehearses faults on a method with {@code @OncePerTick} or {@code @WithLock}.
+ * {@link io.camelredlock.testkit.BeanDrill} rehearses faults on a method with {@code @OncePerTick} or
+ * {@code @WithLock}.
  *
  * <p>On Windows the embedded servers are Redis 5.0. Freezing, Sentinel, Cluster, TLS, replicas and persistence throw
  * {@link io.camelredlock.testkit.NotPossibleHereException} there.

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
-/** Tests fail here on purpose, and their handlers check the note that the build's own settings have added to the failure. */
+/**
+ * Tests fail here on purpose, and their handlers check the note that the build's own settings have added to the
+ * failure.
+ */
 @Tag("thorough")
 final class FailedWaitsIT {
 

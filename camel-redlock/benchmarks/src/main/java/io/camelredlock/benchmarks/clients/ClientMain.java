@@ -30,8 +30,8 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The program behind a {@link ClientProcess}. It reads one order per line and replies with one line. Times are nanoseconds of the
- * wall clock, which all processes share.
+ * The program behind a {@link ClientProcess}. It reads one order per line and replies with one line. Times are
+ * nanoseconds of the wall clock, which all processes share.
  */
 final class ClientMain implements ElectionListener {
 
@@ -143,7 +143,9 @@ final class ClientMain implements ElectionListener {
         }
     }
 
-    /** Connects as an application does, with a cluster service, and leads so many namespaces with one idle poller each. */
+    /**
+     * Connects as an application does, with a cluster service, and leads so many namespaces with one idle poller each.
+     */
     private void join(String addresses, int namespaces) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(addresses);

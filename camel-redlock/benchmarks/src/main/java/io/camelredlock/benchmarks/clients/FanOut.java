@@ -10,8 +10,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Protocol;
 
 /**
- * The base of all ratios: the caller writes {@code SET NX PX} to all nodes and reads all replies, then does the same with
- * compare-and-delete. Each caller has its own connections. This is no safe lock: it has no clock, and one frozen node stops it.
+ * The base of all ratios: the caller writes {@code SET NX PX} to all nodes and reads all replies, then does the same
+ * with compare-and-delete. Each caller has its own connections. This is no safe lock: it has no clock, and one frozen
+ * node stops it.
  */
 public final class FanOut implements LockClient {
 

@@ -35,7 +35,10 @@ public final class Race {
         return run(contestant, callers, length, Duration.ZERO);
     }
 
-    /** Each caller pauses for a random time of up to {@code pause} before each pair, so that the callers come independently. */
+    /**
+     * Each caller pauses for a random time of up to {@code pause} before each pair, so that the callers come
+     * independently.
+     */
     static Lap run(Contestant contestant, int callers, Duration length, Duration pause) {
         Race race = new Race(pause);
         long cpuBefore = cpuNanos();

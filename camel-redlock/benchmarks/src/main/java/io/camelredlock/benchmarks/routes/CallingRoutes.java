@@ -31,7 +31,10 @@ public final class CallingRoutes extends RouteBuilder {
         CIRCLE,
         /** A circle in which each handler takes a lock too. */
         LOCKING_CIRCLE,
-        /** A locking circle that ends in a queue with {@code discardWhenFull}, so the checks follow the leases of every route. */
+        /**
+         * A locking circle that ends in a queue with {@code discardWhenFull}, so the checks follow the leases of every
+         * route.
+         */
         DROPPING_CIRCLE,
         /** A diamond with a ClusteredRoutePolicyFactory in place of {@code master:}. */
         POLICY_DIAMOND,

@@ -20,7 +20,10 @@ final class ComparedCamel {
         });
     }
 
-    /** Under the name {@link ClientProcess#PLAIN_CAMEL}, the JVM elects with Camel's file lock, and the address is a folder. */
+    /**
+     * Under the name {@link ClientProcess#PLAIN_CAMEL}, the JVM elects with Camel's file lock, and the address is a
+     * folder.
+     */
     static void addClusterService(CamelContext context, String name, String address) throws Exception {
         boolean isPlain = name.equals(ClientProcess.PLAIN_CAMEL);
         if (isPlain != (context.getComponent("redlock", true, false) == null)) {

@@ -11,7 +11,9 @@ public final class DistantLink {
 
     private DistantLink() {}
 
-    /** Call this before a client connects, because a member sizes its pipeline by the quickest reply on its connection. */
+    /**
+     * Call this before a client connects, because a member sizes its pipeline by the quickest reply on its connection.
+     */
     public static FaultProxy of(FaultProxy proxy) {
         proxy.delay(ROUND_TRIP.dividedBy(2));
         return proxy;

@@ -13,8 +13,9 @@ import org.apache.camel.component.kubernetes.KubernetesConfiguration;
 import org.apache.camel.component.kubernetes.cluster.KubernetesClusterService;
 
 /**
- * The pods of one group on the API server of {@code .ci/with-kubernetes}, one for each JVM. Camel elects among the ready pods, so this
- * class reports them in place of a kubelet. It reports an end at once, which is the best case for Camel's service.
+ * The pods of one group on the API server of {@code .ci/with-kubernetes}, one for each JVM. Camel elects among the
+ * ready pods, so this class reports them in place of a kubelet. It reports an end at once, which is the best case for
+ * Camel's service.
  */
 public final class KubernetesPods implements Platform {
 

@@ -3,7 +3,10 @@ package io.camelredlock.benchmarks.routes;
 
 import io.camelredlock.benchmarks.routes.RouteMember.Service;
 
-/** Hears when a member's process starts and ends. Only Camel's Kubernetes service needs that; the others notice it themselves. */
+/**
+ * Hears when a member's process starts and ends. Only Camel's Kubernetes service needs that; the others notice it
+ * themselves.
+ */
 public interface Platform extends AutoCloseable {
 
     static Platform of(Service service, String address) {

@@ -19,8 +19,9 @@ import org.apache.camel.component.zookeeper.cluster.ZooKeeperClusterService;
 import org.apache.camel.impl.DefaultCamelContext;
 
 /**
- * A JVM with {@code master:} routes, each in a namespace of its own and with a message every 10 ms. It reads one order a line, and
- * answers each with a number. Times are those of {@link System#nanoTime}, which all JVMs of a machine share.
+ * A JVM with {@code master:} routes, each in a namespace of its own and with a message every 10 ms. It reads one order
+ * a line, and answers each with a number. Times are those of {@link System#nanoTime}, which all JVMs of a machine
+ * share.
  */
 public final class RouteMember {
 
@@ -84,7 +85,10 @@ public final class RouteMember {
         return System.nanoTime();
     }
 
-    /** {@code first} and {@code last} give the time of a route's first and last message, and {@code term} its fencing token; 0 if it has none. */
+    /**
+     * {@code first} and {@code last} give the time of a route's first and last message, and {@code term} its fencing
+     * token; 0 if it has none.
+     */
     private long answer(String[] question) throws Exception {
         return switch (question[0]) {
             case "first" -> first.get(Integer.parseInt(question[1]));

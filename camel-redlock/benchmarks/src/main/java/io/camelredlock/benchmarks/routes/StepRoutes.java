@@ -20,8 +20,8 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.model.SplitDefinition;
 
 /**
- * A JVM whose timer and folder routes split a list, and set a header for each line, once or several times. It reads one order a line, and answers
- * each with a number.
+ * A JVM whose timer and folder routes split a list, and set a header for each line, once or several times. It reads one
+ * order a line, and answers each with a number.
  */
 public final class StepRoutes {
 

@@ -14,7 +14,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
-/** The reports of all members, with times of {@link System#nanoTime}, which the JVMs of a machine share. Thread-safe. */
+/**
+ * The reports of all members, with times of {@link System#nanoTime}, which the JVMs of a machine share. Thread-safe.
+ */
 final class PollHistory {
 
     enum Act {
@@ -54,7 +56,10 @@ final class PollHistory {
                 .collect(toSet());
     }
 
-    /** Compares whole terms, from the first report to the last, so that it also finds two leaders whose polls happen to alternate. */
+    /**
+     * Compares whole terms, from the first report to the last, so that it also finds two leaders whose polls happen to
+     * alternate.
+     */
     List<String> overlaps() {
         Map<String, LongSummaryStatistics> terms =
                 events.stream().collect(groupingBy(Event::term, summarizingLong(Event::nanos)));

@@ -10,7 +10,10 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.support.DefaultPollingConsumerPollStrategy;
 
-/** The work of an {@link InboxMember}. It prints each poll and import for the {@link PollHistory}, and hangs once its JVM gets any input. */
+/**
+ * The work of an {@link InboxMember}. It prints each poll and import for the {@link PollHistory}, and hangs once its
+ * JVM gets any input.
+ */
 public final class ReportingImporter extends DefaultPollingConsumerPollStrategy implements Processor {
 
     private static final long WORK_MILLIS = 50;

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** JVMs of {@link InboxMember} on one folder, which a test replaces one by one. New files arrive whenever the test waits. */
+/**
+ * JVMs of {@link InboxMember} on one folder, which a test replaces one by one. New files arrive whenever the test
+ * waits.
+ */
 final class RollingGroup implements AutoCloseable {
 
     private static final Duration FILE_PERIOD = Duration.ofMillis(200);

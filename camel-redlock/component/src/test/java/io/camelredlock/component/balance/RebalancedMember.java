@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.camel.support.cluster.RebalancingCamelClusterService;
 
-/** A member under Camel's rebalancing service, with twelve namespaces. Also the main class of a JVM; arguments: the nodes and its name. */
+/**
+ * A member under Camel's rebalancing service, with twelve namespaces. Also the main class of a JVM; arguments: the
+ * nodes and its name.
+ */
 final class RebalancedMember implements AutoCloseable {
 
     static final long PERIOD_MILLIS = 1_000;

@@ -30,8 +30,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * With {@code resignWhenFailing}, a route leaves a leader whose connections to a real server are refused. Each case prints its times.
- * {@code -Dcutoff.only='KAFKA-.*'} runs the cases that match.
+ * With {@code resignWhenFailing}, a route leaves a leader whose connections to a real server are refused. Each case
+ * prints its times. {@code -Dcutoff.only='KAFKA-.*'} runs the cases that match.
  */
 @Tag("slow")
 @Tag("scenario")

@@ -21,7 +21,10 @@ import org.h2.tools.Server;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Real servers inside this process. Each has a queue of items for each case, and a proxy for the member that is cut off. */
+/**
+ * Real servers inside this process. Each has a queue of items for each case, and a proxy for the member that is cut
+ * off.
+ */
 final class Servers implements AutoCloseable {
 
     enum Kind {

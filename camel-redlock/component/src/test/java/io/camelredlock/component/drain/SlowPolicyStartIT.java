@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A ClusteredRoutePolicy starts a route on its listener's thread, and since Camel 4.23 on its own. The release waits for both. */
+/**
+ * A ClusteredRoutePolicy starts a route on its listener's thread, and since Camel 4.23 on its own. The release waits
+ * for both.
+ */
 @Tag("slow")
 @Tag("camel-contract")
 final class SlowPolicyStartIT extends LeavingLeader {

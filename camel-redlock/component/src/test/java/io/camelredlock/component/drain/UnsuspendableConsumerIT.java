@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A consumer that Camel cannot suspend fails its running item at a change of leader. The manual's advice saves its work. */
+/**
+ * A consumer that Camel cannot suspend fails its running item at a change of leader. The manual's advice saves its
+ * work.
+ */
 @Tag("slow")
 @Tag("camel-contract")
 final class UnsuspendableConsumerIT extends LeavingLeader {

@@ -26,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A sound route survives lost leases and a crash. Each of those events finds a route that passes all orderly changes. */
+/**
+ * A sound route survives lost leases and a crash. Each of those events finds a route that passes all orderly changes.
+ */
 @Tag("slow")
 @Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)

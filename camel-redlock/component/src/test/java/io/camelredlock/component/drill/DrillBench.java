@@ -24,7 +24,10 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 
-/** An application for the tests of the drill. Its members move items from a queue to a list, and a test can build a fault into it. */
+/**
+ * An application for the tests of the drill. Its members move items from a queue to a list, and a test can build a
+ * fault into it.
+ */
 final class DrillBench {
 
     static final String POLL = "timer:poll?delay=0&period=20";

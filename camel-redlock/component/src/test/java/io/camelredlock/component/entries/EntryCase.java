@@ -70,7 +70,10 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
         };
     }
 
-    /** An exchange that ends on another thread has left its caller's transaction. Its lock ends early, and the log warns. */
+    /**
+     * An exchange that ends on another thread has left its caller's transaction. Its lock ends early, and the log
+     * warns.
+     */
     boolean lastsUntilCommit() {
         return holding == Holding.KEPT
                 || !leaving.name().matches("THREADS|ASYNC_DELAY|.*(PARALLEL|LATE)_.*(SPLIT|MULTICAST|RECIPIENTS)");

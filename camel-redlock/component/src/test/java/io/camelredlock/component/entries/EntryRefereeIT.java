@@ -39,12 +39,15 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.TransactionStatus;
 
 /**
- * Proves the rule for entering a held lock, on one Redis with default options. It crosses every way to hold, to leave and to enter.
- * A case must end with no overlap, no lost update, a free lock, and exactly the waits and refusals that the manual lists.
+ * Proves the rule for entering a held lock, on one Redis with default options. It crosses every way to hold, to leave
+ * and to enter. A case must end with no overlap, no lost update, a free lock, and exactly the waits and refusals that
+ * the manual lists.
  *
- * <p>If the work does not ask for the lock, a second member does, and must not get it before the protected work has ended.
+ * <p>If the work does not ask for the lock, a second member does, and must not get it before the protected work has
+ * ended.
  *
- * <p>{@code -Dentries.sample=200} runs only so many cases, and {@code -Dentries.only='POLICY-SEDA-.*'} those that match.
+ * <p>{@code -Dentries.sample=200} runs only so many cases, and {@code -Dentries.only='POLICY-SEDA-.*'} those that
+ * match.
  */
 @Tag("slow")
 @Tag("entries")

@@ -24,7 +24,9 @@ import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.SplitDefinition;
 import org.apache.camel.util.concurrent.SynchronousExecutorService;
 
-/** Builds the route {@code direct:leave-NAME} of each {@link Leaving}, which brings the work to {@code direct:enter}. */
+/**
+ * Builds the route {@code direct:leave-NAME} of each {@link Leaving}, which brings the work to {@code direct:enter}.
+ */
 record LeavingRoutes(RouteBuilder r, ProducerTemplate template, ExecutorService threads) {
 
     private static final String ENTER = "direct:enter";

@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.apache.camel.Exchange;
 
-/** One run of a case. The holder and each entrant change a plain counter, and linger in the change so that they meet if they can. */
+/**
+ * One run of a case. The holder and each entrant change a plain counter, and linger in the change so that they meet if
+ * they can.
+ */
 final class Trial {
 
     static final String HEADER = "trial";
@@ -93,7 +96,10 @@ final class Trial {
         });
     }
 
-    /** The work of the caller's transaction after the route has returned. An entrant may run beside it, but no other member. */
+    /**
+     * The work of the caller's transaction after the route has returned. An entrant may run beside it, but no other
+     * member.
+     */
     void beforeCommit() throws InterruptedException {
         if (!cell.entering().asks() && cell.lastsUntilCommit()) {
             change(this::lingerUnderLock);
@@ -159,7 +165,9 @@ final class Trial {
         }
     }
 
-    /** Whether the only fault is that a busy machine has kept Redis from answering within an entrant's short timeout. */
+    /**
+     * Whether the only fault is that a busy machine has kept Redis from answering within an entrant's short timeout.
+     */
     boolean lacksOnlyAnswers() {
         return !faults.isEmpty() && faults.size() == unanswered.get();
     }
@@ -207,7 +215,9 @@ final class Trial {
         }
     }
 
-    /** Asks Redis too, because on a busy machine the second member may be too slow to use a lock that has ended early. */
+    /**
+     * Asks Redis too, because on a busy machine the second member may be too slow to use a lock that has ended early.
+     */
     private void lingerUnderLock() throws InterruptedException {
         linger();
         if (hasLeftFirstMember.test(name)) {

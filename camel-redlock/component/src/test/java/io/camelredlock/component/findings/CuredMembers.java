@@ -53,7 +53,9 @@ abstract class CuredMembers extends LeavingLeader {
         items.forEach(item -> journal.write(String.valueOf(item)));
     }
 
-    /** Ends the term of a amid the step {@link Journal#workUntil} of "work", and lets that step end only after a while. */
+    /**
+     * Ends the term of a amid the step {@link Journal#workUntil} of "work", and lets that step end only after a while.
+     */
     void endAmidWork(String how) throws Exception {
         awaitEntry("work begins");
         CompletableFuture<Void> end = beginToEnd(how);

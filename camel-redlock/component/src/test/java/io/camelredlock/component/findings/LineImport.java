@@ -23,7 +23,10 @@ import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The set-up of tests whose route "work" imports one file with a bad line, and meets an outage amid it. All options are defaults. */
+/**
+ * The set-up of tests whose route "work" imports one file with a bad line, and meets an outage amid it. All options are
+ * defaults.
+ */
 abstract class LineImport extends LeavingLeader {
 
     static final String LOCK = "redlock:lines?lockName=line-${body}";

@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The findings about splits, polled files and the names of jobs. Each route that a test does not expect is a control. */
+/**
+ * The findings about splits, polled files and the names of jobs. Each route that a test does not expect is a control.
+ */
 @Tag("camel-contract")
 final class SplitAndJobFindingsTest extends RoutesAtRest {
 

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** The plain case of {@code resignWhenFailing}, which is quick enough for every build. {@code FailingLeaderIT} has the others. */
+/**
+ * The plain case of {@code resignWhenFailing}, which is quick enough for every build. {@code FailingLeaderIT} has the
+ * others.
+ */
 final class FailingSourceIT extends WatchedMembers {
 
     @Test

@@ -9,7 +9,10 @@ import io.camelredlock.testkit.JvmProcess;
 import org.apache.camel.CamelContext;
 import org.apache.camel.impl.DefaultCamelContext;
 
-/** A member with a working route, for any release. The arguments are the nodes, whether it balances with weight 0, and the ttl. */
+/**
+ * A member with a working route, for any release. The arguments are the nodes, whether it balances with weight 0, and
+ * the ttl.
+ */
 public final class StandbyJvm {
 
     private StandbyJvm() {}

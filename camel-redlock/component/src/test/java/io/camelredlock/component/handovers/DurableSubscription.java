@@ -17,7 +17,10 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.model.RouteDefinition;
 
-/** A durable subscription on a real broker, which allows one connection with its client id. Each commit brings the next message. */
+/**
+ * A durable subscription on a real broker, which allows one connection with its client id. Each commit brings the next
+ * message.
+ */
 final class DurableSubscription implements Source {
 
     /** Stands between a caller and one method of JMS. */

@@ -25,7 +25,10 @@ import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.support.service.ServiceHelper;
 
-/** Plays one case on two members with default options. It uses only public API, so that it also runs on the jars of a release. */
+/**
+ * Plays one case on two members with default options. It uses only public API, so that it also runs on the jars of a
+ * release.
+ */
 final class HandOver {
 
     static final String OLD = "old";
@@ -88,7 +91,10 @@ final class HandOver {
         leader.stop();
     }
 
-    /** Whether the drain of a stopping context disconnected the consumer behind {@code master:}, before Camel came to its route. */
+    /**
+     * Whether the drain of a stopping context disconnected the consumer behind {@code master:}, before Camel came to
+     * its route.
+     */
     boolean hasClosedAheadOfCamel() {
         return closedAheadOfCamel.getNow(false);
     }

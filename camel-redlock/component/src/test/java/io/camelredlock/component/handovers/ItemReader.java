@@ -5,7 +5,10 @@ import io.camelredlock.component.handovers.Partner.Act;
 import org.apache.camel.Exchange;
 import org.apache.camel.support.SynchronizationAdapter;
 
-/** Reads one item at a time for a member, and lets a completion of its exchange acknowledge it. A failed item is read again. */
+/**
+ * Reads one item at a time for a member, and lets a completion of its exchange acknowledge it. A failed item is read
+ * again.
+ */
 final class ItemReader {
 
     private final Partner partner;

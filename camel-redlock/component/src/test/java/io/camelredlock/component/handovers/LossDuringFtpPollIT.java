@@ -39,7 +39,8 @@ final class LossDuringFtpPollIT {
      * One way to lose.
      *
      * @param stall the command of FTP, or the code of the application, in which the poll is when the lease ends
-     * @param outlastsLoss whether the poll stays there until Redis is back, and in a step until the next term has delivered
+     * @param outlastsLoss whether the poll stays there until Redis is back, and in a step until the next term has
+     *     delivered
      */
     private record Loss(String scheduler, String stall, boolean outlastsLoss) {}
 

@@ -18,12 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The outside world of one hand-over. It hands out numbered items from its saved position, and records what each member does. It
- * knows nothing of leases, and refuses nothing. Thread-safe.
+ * The outside world of one hand-over. It hands out numbered items from its saved position, and records what each member
+ * does. It knows nothing of leases, and refuses nothing. Thread-safe.
  */
 final class Partner {
 
-    /** What a member does with the partner. An acknowledgement takes longest, so that a wait for the close does not cover it. */
+    /**
+     * What a member does with the partner. An acknowledgement takes longest, so that a wait for the close does not
+     * cover it.
+     */
     enum Act {
         OPEN(200),
         READ(0),

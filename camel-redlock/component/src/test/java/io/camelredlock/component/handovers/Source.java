@@ -5,7 +5,9 @@ import java.util.function.Function;
 import org.apache.camel.CamelContext;
 import org.apache.camel.model.RouteDefinition;
 
-/** The way from a {@link Partner} into the routes of its members. The body of each exchange is the number of an item. */
+/**
+ * The way from a {@link Partner} into the routes of its members. The body of each exchange is the number of an item.
+ */
 interface Source extends AutoCloseable {
 
     /**

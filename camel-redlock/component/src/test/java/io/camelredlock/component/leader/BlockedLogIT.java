@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The log blocks at the warning of a lost lease, as a full pipe does. A leader that never hears of the loss works on. */
+/**
+ * The log blocks at the warning of a lost lease, as a full pipe does. A leader that never hears of the loss works on.
+ */
 @Tag("slow")
 @Tag("scenario")
 final class BlockedLogIT {

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** At a stop, a route from {@code redlock:} hears {@code lost} after the work of its namespace, and before Camel stops routes. */
+/**
+ * At a stop, a route from {@code redlock:} hears {@code lost} after the work of its namespace, and before Camel stops
+ * routes.
+ */
 @Tag("slow")
 @Tag("camel-contract")
 final class LossAfterWorkIT extends LeavingLeader {

@@ -22,7 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Steps that remove or replace the properties of an exchange, or leave Camel's marks behind, do not hide a lost lock. */
+/**
+ * Steps that remove or replace the properties of an exchange, or leave Camel's marks behind, do not hide a lost lock.
+ */
 @Tag("camel-contract")
 class ClearedPropertiesIT extends OneLockContext {
 

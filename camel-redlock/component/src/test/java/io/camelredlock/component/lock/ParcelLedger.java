@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 
 /**
- * The stored state of the parcels, with one file each. All JVMs append to it, so its lines have the order of the events.
- * It knows no locks and refuses nothing.
+ * The stored state of the parcels, with one file each. All JVMs append to it, so its lines have the order of the
+ * events. It knows no locks and refuses nothing.
  */
 record ParcelLedger(Path folder) {
 

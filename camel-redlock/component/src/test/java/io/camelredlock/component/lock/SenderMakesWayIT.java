@@ -151,7 +151,10 @@ final class SenderMakesWayIT extends SendingRoutes {
                 .hasSize(1);
     }
 
-    /** Holds the other lock and its permits until the sender's lease has ended, as somebody does who locks in the opposite order. */
+    /**
+     * Holds the other lock and its permits until the sender's lease has ended, as somebody does who locks in the
+     * opposite order.
+     */
     private void contend(Runnable sender) throws Exception {
         int index = sent.size();
         CompletableFuture<?> sending;

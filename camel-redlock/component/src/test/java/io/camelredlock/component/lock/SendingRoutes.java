@@ -28,7 +28,10 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The set-up of tests whose route takes a lock and sends it to a queue. They read the log, and must be {@code @Isolated}. */
+/**
+ * The set-up of tests whose route takes a lock and sends it to a queue. They read the log, and must be
+ * {@code @Isolated}.
+ */
 abstract class SendingRoutes extends OneLockContext {
 
     static final String START = "direct:start";

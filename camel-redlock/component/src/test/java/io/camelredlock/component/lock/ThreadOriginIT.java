@@ -372,7 +372,10 @@ final class ThreadOriginIT {
         }
     }
 
-    /** Like the lambda of a class that sets Camel up in its static initializer, this listener runs on no other thread meanwhile. */
+    /**
+     * Like the lambda of a class that sets Camel up in its static initializer, this listener runs on no other thread
+     * meanwhile.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aCallerWaitsForNoOtherThreadToRunAListener(boolean startsFirst) {

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 
-/** On virtual threads, Camel's pools start a thread for each task, and have no factory that we could replace afterwards. */
+/**
+ * On virtual threads, Camel's pools start a thread for each task, and have no factory that we could replace afterwards.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("virtual-threads")

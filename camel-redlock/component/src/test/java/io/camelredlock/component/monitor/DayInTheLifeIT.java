@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Everything that one member logs at INFO and above, with one Redis and default options. The member has a JVM of its own, so
- * that the log is only its own.
+ * Everything that one member logs at INFO and above, with one Redis and default options. The member has a JVM of its
+ * own, so that the log is only its own.
  */
 @Tag("slow")
 @Tag("scenario")

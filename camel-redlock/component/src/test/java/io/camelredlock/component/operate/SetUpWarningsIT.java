@@ -38,7 +38,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The start warns of clustered routes that lose or repeat work at a pause or stop, and the advice of each warning cures that. */
+/**
+ * The start warns of clustered routes that lose or repeat work at a pause or stop, and the advice of each warning cures
+ * that.
+ */
 @Isolated
 @Tag("slow")
 @Tag("camel-contract")

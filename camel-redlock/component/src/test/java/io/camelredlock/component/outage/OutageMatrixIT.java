@@ -34,8 +34,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * Runs consumers, features and outages against each other. By default it runs a seeded part with shorter takeover waits.
- * {@code -Dredlock.long=true} runs all cells with default options, and {@code -Doutages.only=REGEX} those that match, with their log.
+ * Runs consumers, features and outages against each other. By default it runs a seeded part with shorter takeover
+ * waits. {@code -Dredlock.long=true} runs all cells with default options, and {@code -Doutages.only=REGEX} those that
+ * match, with their log.
  */
 @Isolated("reads the log, and keeps hundreds of threads busy")
 @Tag("outages")

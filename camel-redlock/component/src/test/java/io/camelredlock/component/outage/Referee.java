@@ -147,8 +147,8 @@ final class Referee {
     }
 
     /**
-     * A route of which the start has warned may lose only the items in flight: those that had a lease, or that a leader's
-     * consumer had just taken. The leadership policy refuses the latter before any step sees them.
+     * A route of which the start has warned may lose only the items in flight: those that had a lease, or that a
+     * leader's consumer had just taken. The leadership policy refuses the latter before any step sees them.
      */
     private List<Integer> missing() {
         List<Integer> missing = new ArrayList<>(unprocessed());

@@ -33,7 +33,9 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
         }
     }
 
-    /** The route's handler for bad input. The last three take every failure, and follow the advice of their findings. */
+    /**
+     * The route's handler for bad input. The last three take every failure, and follow the advice of their findings.
+     */
     enum Handler {
         NONE,
         OF_GUIDE,
@@ -92,8 +94,8 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
     }
 
     /**
-     * Whether the slow step finishes the item, which then must not come again. Without a handler, Camel itself fails a step that
-     * ends after its stop.
+     * Whether the slow step finishes the item, which then must not come again. Without a handler, Camel itself fails a
+     * step that ends after its stop.
      */
     boolean keepsFinishedItem() {
         boolean isUnsure = shape.failsIfItEndsLate()

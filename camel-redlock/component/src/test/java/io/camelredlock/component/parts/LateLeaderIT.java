@@ -32,7 +32,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** A leader's JVM freezes in its last step, and the next leader reads the same file. Whichever ends second, the file is archived. */
+/**
+ * A leader's JVM freezes in its last step, and the next leader reads the same file. Whichever ends second, the file is
+ * archived.
+ */
 @Tag("outages")
 @Tag("slow")
 @Tag("lengthy")
@@ -98,8 +101,8 @@ class LateLeaderIT {
     }
 
     /**
-     * See src-docs/reference/known-issues.md#a-remote-archive-loses-a-file. This leader is cut off, and not frozen, because after a thaw
-     * the stop of its consumer may break its move.
+     * See src-docs/reference/known-issues.md#a-remote-archive-loses-a-file. This leader is cut off, and not frozen,
+     * because after a thaw the stop of its consumer may break its move.
      */
     @ParameterizedTest
     @ValueSource(strings = {"ftp", "sftp"})

@@ -17,7 +17,10 @@ import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The set-up of tests in which one member takes one item through the route "in", and the journal says how the item ended. */
+/**
+ * The set-up of tests in which one member takes one item through the route "in", and the journal says how the item
+ * ended.
+ */
 abstract class OneItem {
 
     final RedisNodes redis = RedisNodes.start(1);

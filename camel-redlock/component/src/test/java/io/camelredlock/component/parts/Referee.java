@@ -22,7 +22,10 @@ import org.apache.camel.Processor;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
-/** Does the work of one cell and counts its parts. As the route's first step, it also counts the deliveries. Thread-safe. */
+/**
+ * Does the work of one cell and counts its parts. As the route's first step, it also counts the deliveries.
+ * Thread-safe.
+ */
 final class Referee implements Processor {
 
     static final int PARTS = 4;

@@ -88,7 +88,10 @@ enum Shape {
                 .contains(this);
     }
 
-    /** We cannot see the sends of the first four. Camel fails a breaker that it has stopped, and the last has a step left. */
+    /**
+     * We cannot see the sends of the first four. Camel fails a breaker that it has stopped, and the last has a step
+     * left.
+     */
     boolean failsIfItEndsLate() {
         return Set.of(
                         RECIPIENT_STRATEGY,

@@ -200,7 +200,9 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
         assertThat(a.once.contains("7")).as("in progress in the queue").isTrue();
     }
 
-    /** The warning at the start names both ways: a manager that reports its commits, or a send outside the transaction. */
+    /**
+     * The warning at the start names both ways: a manager that reports its commits, or a send outside the transaction.
+     */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aFailedCommitOfTheConsumerLosesNoForwardedMessage(boolean reported) throws Exception {

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the {@link OrderWorkload} with 300 orders and 2 kills on one server. {@code -Dredlock.long=true} runs 10,000 orders and 10
- * kills on every topology, and on the logic of Camel's own Redis repository.
+ * Runs the {@link OrderWorkload} with 300 orders and 2 kills on one server. {@code -Dredlock.long=true} runs 10,000
+ * orders and 10 kills on every topology, and on the logic of Camel's own Redis repository.
  */
 @Tag("slow")
 @Tag("scenario")

@@ -14,7 +14,8 @@ import org.apache.camel.spi.IdempotentRepository;
 
 /**
  * A member JVM that consumes the {@link OrderQueue} through an idempotent consumer, with default options. It prints
- * {@code begins}, {@code ends} and {@code hangs} with the order's id, the fencing token and the machine's monotonic time.
+ * {@code begins}, {@code ends} and {@code hangs} with the order's id, the fencing token and the machine's monotonic
+ * time.
  */
 final class OrderConsumerJvm extends RouteBuilder {
 
@@ -23,7 +24,10 @@ final class OrderConsumerJvm extends RouteBuilder {
     /** The first member to work on an order with this prefix hangs before the work has its effect. */
     static final String HANGS_BEFORE_EFFECT = "before-";
 
-    /** The first member to work on an order with this prefix hangs between the effect and the repository's {@code confirm}. */
+    /**
+     * The first member to work on an order with this prefix hangs between the effect and the repository's {@code
+     * confirm}.
+     */
     static final String HANGS_AFTER_EFFECT = "after-";
 
     private static final long WORK_MILLIS = 10;
@@ -36,7 +40,9 @@ final class OrderConsumerJvm extends RouteBuilder {
         this.hangs = hangs;
     }
 
-    /** The arguments are the nodes, the broker, a folder that all members share, and the repository's simple class name. */
+    /**
+     * The arguments are the nodes, the broker, a folder that all members share, and the repository's simple class name.
+     */
     public static void main(String[] arguments) throws Exception {
         CamelContext context = new DefaultCamelContext();
         context.disableJMX();

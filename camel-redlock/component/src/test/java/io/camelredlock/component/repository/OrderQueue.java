@@ -13,8 +13,8 @@ import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.apache.camel.component.jms.JmsComponent;
 
 /**
- * The queue {@code orders} on a real broker that other JVMs reach over TCP. The broker keeps its default settings: it redelivers a
- * message at once, and discards it after ten failed deliveries.
+ * The queue {@code orders} on a real broker that other JVMs reach over TCP. The broker keeps its default settings: it
+ * redelivers a message at once, and discards it after ten failed deliveries.
  */
 final class OrderQueue implements AutoCloseable {
 

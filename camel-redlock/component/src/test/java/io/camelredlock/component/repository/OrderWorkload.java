@@ -21,9 +21,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Three {@link OrderConsumerJvm}s consume orders, of which a fifth is sent twice. The orders come in batches, and one order of each
- * batch makes its member hang, in turn before and after the effect. That member is killed and replaced. Its other consumers are
- * wherever the kill finds them.
+ * Three {@link OrderConsumerJvm}s consume orders, of which a fifth is sent twice. The orders come in batches, and one
+ * order of each batch makes its member hang, in turn before and after the effect. That member is killed and replaced.
+ * Its other consumers are wherever the kill finds them.
  */
 final class OrderWorkload {
 
@@ -68,7 +68,10 @@ final class OrderWorkload {
         }
     }
 
-    /** Half of the duplicates follow their originals at once, so that they race. The others end the batch, after the kill. */
+    /**
+     * Half of the duplicates follow their originals at once, so that they race. The others end the batch, after the
+     * kill.
+     */
     private void send(int batch, int size) {
         String hangs = batch % 2 == 0 ? OrderConsumerJvm.HANGS_BEFORE_EFFECT : OrderConsumerJvm.HANGS_AFTER_EFFECT;
         List<String> ids = new ArrayList<>();

@@ -7,8 +7,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /**
- * The logic of Camel's {@code SpringRedisIdempotentRepository} on Jedis, for comparison: a key enters one Redis set before the work
- * starts, and {@code confirm} does nothing. One atomic SADD replaces Camel's SISMEMBER and SADD, which favours Camel's side.
+ * The logic of Camel's {@code SpringRedisIdempotentRepository} on Jedis, for comparison: a key enters one Redis set
+ * before the work starts, and {@code confirm} does nothing. One atomic SADD replaces Camel's SISMEMBER and SADD, which
+ * favours Camel's side.
  */
 final class RedisSetRepository extends ServiceSupport implements IdempotentRepository {
 

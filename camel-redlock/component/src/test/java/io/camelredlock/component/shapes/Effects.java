@@ -48,7 +48,9 @@ final class Effects implements AutoCloseable {
         sql.execute("create table effect(name varchar(200), delivery int, part varchar(10))");
     }
 
-    /** The JMS consumers report their commits, as the manual advises. The step {@code transacted} has Spring's default. */
+    /**
+     * The JMS consumers report their commits, as the manual advises. The step {@code transacted} has Spring's default.
+     */
     void addTo(CamelContext member) {
         member.getRegistry()
                 .bind(JDBC, new SpringTransactionPolicy(jdbcHooks.on(new DataSourceTransactionManager(data))));

@@ -14,7 +14,9 @@ import org.apache.camel.spi.TransactedPolicy;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** A caller whose routes get new transactions from {@code transacted()}. By default a client calls them through direct:. */
+/**
+ * A caller whose routes get new transactions from {@code transacted()}. By default a client calls them through direct:.
+ */
 abstract class RouteCaller implements Caller {
 
     static final String REQUIRED = "PROPAGATION_REQUIRED";

@@ -56,8 +56,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A feature changes nothing that the application can see, except what the manual lists. Each run has a new context with
- * default options, and that of the plain twin has nothing of ours. The seed picks the cases of the short form, and gives
- * each case one Redis or three, and Camel's MDC logging or none.
+ * default options, and that of the plain twin has nothing of ours. The seed picks the cases of the short form, and
+ * gives each case one Redis or three, and Camel's MDC logging or none.
  */
 @Tag("slow")
 @Tag("twins")

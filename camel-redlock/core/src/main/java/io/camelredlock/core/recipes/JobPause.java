@@ -60,7 +60,10 @@ final class JobPause {
         return latest().filter(pause -> pause.since().toEpochMilli() > time).isPresent() && time < skippedUntil();
     }
 
-    /** The time up to which firings are skipped, or -1. During a pause that is now, because a resumption may come at any time. */
+    /**
+     * The time up to which firings are skipped, or -1. During a pause that is now, because a resumption may come at any
+     * time.
+     */
     long skippedUntil() {
         return latest().map(pause -> Math.min(end(pause), redlock.ticker().wallMillis()))
                 .orElse(-1L);

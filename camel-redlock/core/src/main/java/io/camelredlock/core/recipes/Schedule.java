@@ -62,8 +62,8 @@ public final class Schedule {
     }
 
     /**
-     * Creates a schedule that waits for at least this long after the end of each run, on whichever member. Its ticks are
-     * named like those of {@link #every}, but none counts as dropped.
+     * Creates a schedule that waits for at least this long after the end of each run, on whichever member. Its ticks
+     * are named like those of {@link #every}, but none counts as dropped.
      */
     public static Schedule withFixedDelay(Duration pause) {
         long millis = positive("pause", pause);
@@ -75,7 +75,10 @@ public final class Schedule {
         return new Schedule(firings, positive("period", length), slack, fixedDelay, hasGaps);
     }
 
-    /** Returns a copy for an application that leaves out some firings, as on holidays. While the condition holds, the job is never overdue, and a tick that no member fired does not count as dropped. */
+    /**
+     * Returns a copy for an application that leaves out some firings, as on holidays. While the condition holds, the
+     * job is never overdue, and a tick that no member fired does not count as dropped.
+     */
     public Schedule withGapsIf(BooleanSupplier condition) {
         return new Schedule(firings, period, slack, fixedDelay, () -> hasGaps() || condition.getAsBoolean());
     }
@@ -190,12 +193,17 @@ public final class Schedule {
         return next(tickOf(tick) + period - 1);
     }
 
-    /** The first firing that belongs to a later tick, and comes after the time since which the job has this schedule. */
+    /**
+     * The first firing that belongs to a later tick, and comes after the time since which the job has this schedule.
+     */
     long due(long tick, long since) {
         return since > tick ? Math.max(after(tick), next(since)) : after(tick);
     }
 
-    /** The latest time at which a healthy member fires the tick, or {@link #NEVER}. With gaps, the application may name the ticks. */
+    /**
+     * The latest time at which a healthy member fires the tick, or {@link #NEVER}. With gaps, the application may name
+     * the ticks.
+     */
     long lastFiringOf(long tick) {
         return hasGaps() || !hasTick(tick) ? NEVER : latest(tick + period - 1) + slack;
     }
@@ -222,7 +230,10 @@ public final class Schedule {
         return hasGaps.getAsBoolean();
     }
 
-    /** How long a mark that is written now must last. A read renews it at half of this, which still covers two intervals. */
+    /**
+     * How long a mark that is written now must last. A read renews it at half of this, which still covers two
+     * intervals.
+     */
     Duration retention(long now) {
         long end = now;
         for (int firing = 0; firing < 3; firing++) {

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs the first tick of a job that each pause skips on this member. Ticks that {@code runAgain} cannot repeat count apart, so
- * that a harmless tick does not hide the loss of a later one. Thread-safe.
+ * Logs the first tick of a job that each pause skips on this member. Ticks that {@code runAgain} cannot repeat count
+ * apart, so that a harmless tick does not hide the loss of a later one. Thread-safe.
  */
 final class SkippedTickLog {
 

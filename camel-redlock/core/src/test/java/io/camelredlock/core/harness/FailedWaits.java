@@ -14,9 +14,10 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
- * Makes a wait that has timed out say whether its JVM stood still meanwhile. A starved JVM rightly loses its leases, so only then does
- * {@code .ci/run} repeat the class. The time counts from the start of the test, because a lease that was lost before the wait began
- * lets it fail too. Other failures, such as a referee's, get no such note and are never repeated.
+ * Makes a wait that has timed out say whether its JVM stood still meanwhile. A starved JVM rightly loses its leases, so
+ * only then does {@code .ci/run} repeat the class. The time counts from the start of the test, because a lease that was
+ * lost before the wait began lets it fail too. Other failures, such as a referee's, get no such note and are never
+ * repeated.
  *
  * <p>JUnit finds this extension by itself, through the root POM's settings.
  */

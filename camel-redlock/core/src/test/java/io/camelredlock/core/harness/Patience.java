@@ -4,8 +4,9 @@ package io.camelredlock.core.harness;
 import java.time.Duration;
 
 /**
- * How long a test waits for an event that must come. A passing test never waits that long, so the limit is generous: it only ends a
- * test that would hang. {@code -Dtest.patience=3} triples it for a slow machine, and {@code 0.1} makes a failing test fail sooner.
+ * How long a test waits for an event that must come. A passing test never waits that long, so the limit is generous: it
+ * only ends a test that would hang. {@code -Dtest.patience=3} triples it for a slow machine, and {@code 0.1} makes a
+ * failing test fail sooner.
  */
 public final class Patience {
 

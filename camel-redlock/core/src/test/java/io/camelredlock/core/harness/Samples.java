@@ -6,7 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Chooses the cases of a matrix: a seeded sample in the gate and in {@code .ci/run full}, and all of them in a soak. */
+/**
+ * Chooses the cases of a matrix: a seeded sample in the gate and in {@code .ci/run full}, and all of them in a soak.
+ */
 public final class Samples {
 
     /** Whether this is a soak, which runs long forms and whole matrices: {@code -Dredlock.long=true}. */

@@ -8,7 +8,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Notices when this JVM stands still, as on a starved machine: a thread that should wake ten times a second wakes late. */
+/**
+ * Notices when this JVM stands still, as on a starved machine: a thread that should wake ten times a second wakes late.
+ */
 final class Stalls {
 
     private static final long PERIOD_NANOS = Duration.ofMillis(100).toNanos();

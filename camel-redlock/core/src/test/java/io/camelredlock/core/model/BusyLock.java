@@ -38,7 +38,8 @@ public final class BusyLock {
     /**
      * A workload. Each member has eight callers and a round trip of 0.5 ms, but the last may differ.
      *
-     * @param longPercent the part of the holds that take 50 ms instead of {@code workMillis}. They are evenly spread, so that two runs compare.
+     * @param longPercent the part of the holds that take 50 ms instead of {@code workMillis}. They are evenly spread,
+     *     so that two runs compare.
      */
     public record Load(
             int nodes, int members, int callersOfLast, double furtherMillis, double workMillis, int longPercent) {

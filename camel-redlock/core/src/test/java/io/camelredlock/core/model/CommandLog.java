@@ -22,7 +22,10 @@ final class CommandLog {
     private long heals;
     private long waits;
 
-    /** What the commands did to one key. It does not rely on the meta hash, so that it can check what the scripts record there. */
+    /**
+     * What the commands did to one key. It does not rely on the meta hash, so that it can check what the scripts record
+     * there.
+     */
     private static final class Key {
         private boolean exists;
         private boolean endedUnreleased;

@@ -5,7 +5,10 @@ import io.camelredlock.core.Confirmation;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The part of a client that knows the takeover modes of the others, and confirms its server if they call for that (S-Y). */
+/**
+ * The part of a client that knows the takeover modes of the others, and confirms its server if they call for that
+ * (S-Y).
+ */
 public interface Confirming {
 
     /** Exchanges the notes on takeover modes if that is due. A new connection does so before its first command. */

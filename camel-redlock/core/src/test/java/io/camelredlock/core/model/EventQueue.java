@@ -4,7 +4,10 @@ package io.camelredlock.core.model;
 import io.camelredlock.core.Scheduler;
 import java.util.Arrays;
 
-/** Events by due time, and in the order of arrival at equal times. A binary heap whose events know their places, because most time-outs get cancelled. */
+/**
+ * Events by due time, and in the order of arrival at equal times. A binary heap whose events know their places, because
+ * most time-outs get cancelled.
+ */
 final class EventQueue {
 
     /** One scheduled task. */

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One node that consists of a master and an asynchronous replica: a Sentinel group, a cluster cell, or the servers behind one
- * address. After a fail-over both servers accept writes until {@link #demote} is called.
+ * One node that consists of a master and an asynchronous replica: a Sentinel group, a cluster cell, or the servers
+ * behind one address. After a fail-over both servers accept writes until {@link #demote} is called.
  */
 public final class ModelGroup {
 
@@ -143,8 +143,8 @@ public final class ModelGroup {
     }
 
     /**
-     * Makes the standby the master without telling any witness. A replaced master that was never demoted returns with its old data
-     * and identity.
+     * Makes the standby the master without telling any witness. A replaced master that was never demoted returns with
+     * its old data and identity.
      */
     public Master failOver() {
         ModelServer next = standby;
@@ -155,7 +155,9 @@ public final class ModelGroup {
         return master();
     }
 
-    /** Moves the address to a server that has run for a day, was never used and is no replica. The old master runs on. */
+    /**
+     * Moves the address to a server that has run for a day, was never used and is no replica. The old master runs on.
+     */
     public void migrate() {
         standby = master().server();
         masters.add(new Master(standby.newUnused(), masters.size(), time.nanos()));

@@ -7,7 +7,10 @@ import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the server that a {@link ModelNode} connects to. The tests of the Jedis module implement it with the shipped decisions. */
+/**
+ * Chooses the server that a {@link ModelNode} connects to. The tests of the Jedis module implement it with the shipped
+ * decisions.
+ */
 public interface ModelRoute {
 
     /** The route to a server that is never replaced. */

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-/** What INFO shows about the process of a {@link ModelServer}, and the note on evictions that the clients keep there. */
+/**
+ * What INFO shows about the process of a {@link ModelServer}, and the note on evictions that the clients keep there.
+ */
 public final class ModelStats {
 
     private final long startedMillis;

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The two keys that show when a member last used a server (S-D4): the note of its settings, and the fingerprint. Both expire. The notes also show the takeover modes (S-Y3). */
+/**
+ * The two keys that show when a member last used a server (S-D4): the note of its settings, and the fingerprint. Both
+ * expire. The notes also show the takeover modes (S-Y3).
+ */
 public final class ModelTraces {
 
     private final VirtualTime time;
@@ -20,7 +23,10 @@ public final class ModelTraces {
         this.time = time;
     }
 
-    /** A member with this {@code maxTtl} uses the server. It leaves a longer fingerprint alone while that outlasts its leases. */
+    /**
+     * A member with this {@code maxTtl} uses the server. It leaves a longer fingerprint alone while that outlasts its
+     * leases.
+     */
     public void use(Duration maxTtl) {
         long own = maxTtl.toMillis();
         notedMillis = time.wallMillis();

@@ -78,7 +78,10 @@ public final class ModelWitness {
         unheard.remove(this);
     }
 
-    /** Whether another Sentinel may restart: all peers have greeted this one, at least the longest hold after its restart. */
+    /**
+     * Whether another Sentinel may restart: all peers have greeted this one, at least the longest hold after its
+     * restart.
+     */
     public boolean hasRecovered() {
         return unheard.isEmpty();
     }

@@ -7,7 +7,10 @@ import io.camelredlock.core.Resource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a {@link ModelServer} and the scripts that change them: a {@link ModelStore}, or in the Jedis module the shipped Lua. */
+/**
+ * The keys of a {@link ModelServer} and the scripts that change them: a {@link ModelStore}, or in the Jedis module the
+ * shipped Lua.
+ */
 public interface ServerData {
 
     /** A key that belongs to the node and to no lock. */

@@ -17,11 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One replacement in the source of a type, or in a script such as {@code acquire.lua}. Mutating sources keeps test switches out of the product.
+ * One replacement in the source of a type, or in a script such as {@code acquire.lua}. Mutating sources keeps test
+ * switches out of the product.
  *
  * @param before text that the source contains exactly once; any white space matches any other
- * @param detectedBy {@code Class#method} or {@code Class#method(arguments)} of a test that must fail, or the random schedules that must find a violation: a takeover mode,
- *     optionally followed by a colon and extras
+ * @param detectedBy {@code Class#method} or {@code Class#method(arguments)} of a test that must fail, or the random
+ *     schedules that must find a violation: a takeover mode, optionally followed by a colon and extras
  */
 public record Mutation(String name, String type, String before, String after, String detectedBy) {
 

@@ -30,7 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Compiles each {@link Mutation} of a module, loads it in place of the real class, and expects the simulation or a test to fail. */
+/**
+ * Compiles each {@link Mutation} of a module, loads it in place of the real class, and expects the simulation or a test
+ * to fail.
+ */
 @ExtendWith(MutedLog.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 public abstract class MutationTesting {
@@ -131,7 +134,9 @@ public abstract class MutationTesting {
         };
     }
 
-    /** A test without its set-up would fail whatever the mutant does. Its annotations belong to another class loader. */
+    /**
+     * A test without its set-up would fail whatever the mutant does. Its annotations belong to another class loader.
+     */
     private static void setUp(Object test) throws ReflectiveOperationException {
         for (Method method : test.getClass().getDeclaredMethods()) {
             if (Stream.of(method.getAnnotations())

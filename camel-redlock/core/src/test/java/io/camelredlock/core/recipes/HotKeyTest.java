@@ -25,7 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How long a busy lock stands idle between two holders, in virtual time. A release and an acquire take two round trips. */
+/**
+ * How long a busy lock stands idle between two holders, in virtual time. A release and an acquire take two round trips.
+ */
 @Tag("thorough")
 class HotKeyTest {
 

@@ -55,7 +55,9 @@ final class Blackouts {
         world.time().schedule(blackout, random.nextLong(withinNanos));
     }
 
-    /** Tells the referee of a new process how long the dead have been silent, if nothing else can delay that process. */
+    /**
+     * Tells the referee of a new process how long the dead have been silent, if nothing else can delay that process.
+     */
     void started(SimulatedClient client) {
         if (!plan.hasOnlyCrashes()) {
             return;

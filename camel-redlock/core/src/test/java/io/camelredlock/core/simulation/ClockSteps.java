@@ -13,8 +13,9 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 
 /**
- * Steps the clocks of nodes by 1 ms to 10 days. In {@code guarded} a clock steps only where S-T4 can detect it: all processes have
- * sampled it, none starts within {@code maxTtl}, and a sample or a gap lies between two steps. A step forward may be undone at any time.
+ * Steps the clocks of nodes by 1 ms to 10 days. In {@code guarded} a clock steps only where S-T4 can detect it: all
+ * processes have sampled it, none starts within {@code maxTtl}, and a sample or a gap lies between two steps. A step
+ * forward may be undone at any time.
  */
 final class ClockSteps {
 
@@ -37,7 +38,10 @@ final class ClockSteps {
         this.windowNanos = options.longestHold().toNanos();
     }
 
-    /** Lets a replicated server's clock step only while every process uses it. A new process could miss a step for {@code reach} longer. */
+    /**
+     * Lets a replicated server's clock step only while every process uses it. A new process could miss a step for
+     * {@code reach} longer.
+     */
     void onlyWhile(Predicate<ModelServer> usedByAll, Duration reach) {
         isUsedByAll = usedByAll;
         reachNanos = reach.toNanos();

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Aims two faults at the same nodes. One process sees at most the first and is cut off until after the second. The other processes
- * pause at the second, so that a holder keeps its lease without noticing.
+ * Aims two faults at the same nodes. One process sees at most the first and is cut off until after the second. The
+ * other processes pause at the second, so that a holder keeps its lease without noticing.
  */
 final class DoubleFaults {
 

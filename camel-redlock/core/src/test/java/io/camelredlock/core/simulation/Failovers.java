@@ -16,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 
-/** The faults of replicated nodes: fail-overs, two writable masters, late or restarted witnesses, stale addresses, moving slots. */
+/**
+ * The faults of replicated nodes: fail-overs, two writable masters, late or restarted witnesses, stale addresses,
+ * moving slots.
+ */
 final class Failovers {
 
     private final SimulatedClient.World world;
@@ -75,7 +78,10 @@ final class Failovers {
         }
     }
 
-    /** If a replaced master keeps a second replica, S-Y5 does not apply and S-Y1 alone protects. The address must not return then. */
+    /**
+     * If a replaced master keeps a second replica, S-Y5 does not apply and S-Y1 alone protects. The address must not
+     * return then.
+     */
     private void beginConfirmed() {
         repeat(hasRollCall ? 40 : 6, this::leaveRivalsBehind);
         keepsReplica = kind == ModelGroup.Kind.ADDRESS && random.nextBoolean();
@@ -108,7 +114,10 @@ final class Failovers {
         }
     }
 
-    /** A planned fail-over. Most members follow soon, some stay behind, and one may start on a server that the others skip. */
+    /**
+     * A planned fail-over. Most members follow soon, some stay behind, and one may start on a server that the others
+     * skip.
+     */
     private void maintain(ModelGroup group, Consumer<SimulatedClient> restart) {
         for (SimulatedClient client : clients) {
             Runnable check = () -> client.clock().receive(client.links().get(0).route()::checkSoon);
@@ -155,8 +164,8 @@ final class Failovers {
     }
 
     /**
-     * Cuts the leader off, so that its key on the old master expires soon after the fail-over that follows. The others have just
-     * checked that master, and then get no news or stale news.
+     * Cuts the leader off, so that its key on the old master expires soon after the fail-over that follows. The others
+     * have just checked that master, and then get no news or stale news.
      */
     private void leaveRivalsBehind(ModelGroup group) {
         String holder = group.master()
@@ -237,8 +246,8 @@ final class Failovers {
     }
 
     /**
-     * An address returns to a master that was never demoted only where a new member can see that (S-D4): all clients have left that
-     * server for the longest hold. With default options a flush would erase the record of the return.
+     * An address returns to a master that was never demoted only where a new member can see that (S-D4): all clients
+     * have left that server for the longest hold. With default options a flush would erase the record of the return.
      */
     private boolean mayReturn(ModelGroup group) {
         return kind == ModelGroup.Kind.ADDRESS

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** Injects the faults of a {@link Simulation}: at random moments, and in half of the schedules right after a command. */
+/**
+ * Injects the faults of a {@link Simulation}: at random moments, and in half of the schedules right after a command.
+ */
 final class Faults {
 
     /**
@@ -76,7 +78,10 @@ final class Faults {
         }
     }
 
-    /** By how much a schedule and its faults are slowed down for the long ttls of {@code mixedTtl} and {@code confirmed}. */
+    /**
+     * By how much a schedule and its faults are slowed down for the long ttls of {@code mixedTtl} and {@code
+     * confirmed}.
+     */
     static int stretch(RedlockOptions options) {
         return options.mixedTtl() ? 7 : options.takeover().keepsTerms() ? 4 : 1;
     }

@@ -35,7 +35,10 @@ final class Recovery {
         this.longestNanos = longest.toNanos();
     }
 
-    /** A delayed message or a paused process can be 3 ttl late, and its keys last for {@code maxTtl}. A takeover wait may follow. */
+    /**
+     * A delayed message or a paused process can be 3 ttl late, and its keys last for {@code maxTtl}. A takeover wait
+     * may follow.
+     */
     static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
         Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : options.longestHold();
@@ -48,7 +51,10 @@ final class Recovery {
                 .plus(ATTEMPTS);
     }
 
-    /** The time until a restarted Sentinel counts (S-M5), or until all clients have left the former master of an address (S-D3). */
+    /**
+     * The time until a restarted Sentinel counts (S-M5), or until all clients have left the former master of an address
+     * (S-D3).
+     */
     private static Duration lag(RedlockOptions options, ModelGroup.Kind topology) {
         Duration probe = Collections.max(List.of(options.longestMaxTtl(), Duration.ofSeconds(4)));
         return switch (topology) {
@@ -60,7 +66,10 @@ final class Recovery {
         };
     }
 
-    /** Makes a quorum healthy that excludes the {@code misled} nodes. If {@code othersDie}, the remaining nodes fall silent. */
+    /**
+     * Makes a quorum healthy that excludes the {@code misled} nodes. If {@code othersDie}, the remaining nodes fall
+     * silent.
+     */
     void heal(List<ModelServer> misled, boolean othersDie) {
         List<ModelServer> order = new ArrayList<>(world.servers());
         order.removeAll(misled);
@@ -116,7 +125,10 @@ final class Recovery {
                 .sum();
     }
 
-    /** A key whose hash was evicted looks like another library's, so no script cuts it after the clock was set back (S-T4). */
+    /**
+     * A key whose hash was evicted looks like another library's, so no script cuts it after the clock was set back
+     * (S-T4).
+     */
     private void evictOrphan(ModelServer server) {
         for (Resource lock : List.of(world.lock(), LockUser.OTHER_LOCK)) {
             if (server.lastHolder(lock).isEmpty()

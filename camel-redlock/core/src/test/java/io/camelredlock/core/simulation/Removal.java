@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** One forced release by an operator, and the leases that it may have hit. Running it marks the end of the operator's call. */
+/**
+ * One forced release by an operator, and the leases that it may have hit. Running it marks the end of the operator's
+ * call.
+ */
 final class Removal implements Runnable {
 
     private final VirtualTime time;
@@ -38,7 +41,10 @@ final class Removal implements Runnable {
         overNanos = Math.min(overNanos, time.nanos());
     }
 
-    /** Notes the keys that exist during the call, including those of attempts in flight, and adds their tokens to the set. */
+    /**
+     * Notes the keys that exist during the call, including those of attempts in flight, and adds their tokens to the
+     * set.
+     */
     void observe(Map<Resource, Set<String>> removable) {
         if (overNanos == Long.MAX_VALUE && !clock.isKilled()) {
             Set<String> tokens = removable.computeIfAbsent(resource, key -> new HashSet<>());

@@ -28,7 +28,9 @@ public final class Schedules {
     private final String onlyMode = System.getProperty("simulation.mode", "").toUpperCase(Locale.ROOT);
     private final String onlyExtras = System.getProperty("simulation.extras", "");
 
-    /** The system properties {@code simulation.mode} and {@code simulation.extras} replace what the seeds would draw. */
+    /**
+     * The system properties {@code simulation.mode} and {@code simulation.extras} replace what the seeds would draw.
+     */
     public Schedules(Routes routes) {
         this.routes = routes;
     }

@@ -5,8 +5,8 @@ import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Verb;
 
 /**
- * Detects whether a process needed a second round for its last fencing token. An extension just before the grant can only be
- * that round (S-F3).
+ * Detects whether a process needed a second round for its last fencing token. An extension just before the grant can
+ * only be that round (S-F3).
  */
 public final class SecondRounds implements Metrics {
 

@@ -115,7 +115,10 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
         return process.redlock().options().takeover().keepsTerms();
     }
 
-    /** The next term is another one even if its token is the same, as it can be where counters were lost and clocks stepped. */
+    /**
+     * The next term is another one even if its token is the same, as it can be where counters were lost and clocks
+     * stepped.
+     */
     private void termIsOver() {
         terms++;
         lastToken = 0;

@@ -171,7 +171,10 @@ final class SimulatedClient {
         links.forEach(ModelNode::leave);
     }
 
-    /** The engine's answer, which must come within that time; a failed future if the engine throws because the machine fails. */
+    /**
+     * The engine's answer, which must come within that time; a failed future if the engine throws because the machine
+     * fails.
+     */
     <T> CompletionStage<T> ask(String what, Duration atMost, Supplier<CompletionStage<T>> question) {
         try {
             return world.answers().expect(what, clock, atMost, question.get());

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the engine on independent servers under random faults in virtual time. The tests of the Jedis module run the other schedules.
- * {@code src-docs/internals/simulation.md} shows how to select schedules and replay a seed.
+ * Runs the engine on independent servers under random faults in virtual time. The tests of the Jedis module run the
+ * other schedules. {@code src-docs/internals/simulation.md} shows how to select schedules and replay a seed.
  */
 @Tag("slow")
 @ExtendWith(MutedLog.class)

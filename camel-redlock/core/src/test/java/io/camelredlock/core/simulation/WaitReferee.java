@@ -17,9 +17,10 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a takeover wait of one process that has no cause. In {@code guarded} and {@code confirmed}, only two things excuse a wait: a grant of that name
- * that nobody released, or a node that has lost data, was replaced or has stepped its clock. While a majority of the nodes is
- * clean and reachable, nothing excuses a wait, however the contenders divide the nodes.
+ * Reports a takeover wait of one process that has no cause. In {@code guarded} and {@code confirmed}, only two things
+ * excuse a wait: a grant of that name that nobody released, or a node that has lost data, was replaced or has stepped
+ * its clock. While a majority of the nodes is clean and reachable, nothing excuses a wait, however the contenders
+ * divide the nodes.
  */
 final class WaitReferee implements Metrics {
 
@@ -62,8 +63,8 @@ final class WaitReferee implements Metrics {
     }
 
     /**
-     * Judges the start of a process in a roll call while Redis is well. It may need two calls to be listed. The dead may delay it only
-     * from their last sign of life, and then until its next check of the master.
+     * Judges the start of a process in a roll call while Redis is well. It may need two calls to be listed. The dead
+     * may delay it only from their last sign of life, and then until its next check of the master.
      */
     void expectAdmission(Redlock starting, Duration silenceOfDead, Duration lag) {
         Duration listing = options.maxTtl().dividedBy(2).plusMillis(50);

@@ -5,12 +5,12 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Every possible course of a few overlapping attempts to mint fencing tokens (S-F1 to S-F3), with messages executed in any
- * order or never and keys that vanish at any moment. Searched exhaustively; no clock and no chance in it.
+ * Every possible course of a few overlapping attempts to mint fencing tokens (S-F1 to S-F3), with messages executed in
+ * any order or never and keys that vanish at any moment. Searched exhaustively; no clock and no chance in it.
  *
- * <p>A state is a row of bytes. Of each node: who owns it (0 nobody) and its counter. Of each attempt: its phase, the token,
- * the counted nodes, those whose counters stand at the token, those told to raise, the attempts that held before it began,
- * and per node the counter it was granted (0 not asked yet, {@code REFUSED}).
+ * <p>A state is a row of bytes. Of each node: who owns it (0 nobody) and its counter. Of each attempt: its phase, the
+ * token, the counted nodes, those whose counters stand at the token, those told to raise, the attempts that held before
+ * it began, and per node the counter it was granted (0 not asked yet, {@code REFUSED}).
  */
 final class FencingModel extends ExhaustiveModel {
 

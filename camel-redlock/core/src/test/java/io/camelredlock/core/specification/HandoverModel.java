@@ -5,8 +5,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * A holder hands its lease over as a string that two adopters have, while somebody else tries to acquire (S-O): keys vanish at
- * any time from any number of nodes, unseen, and the string may be used at any time, however late.
+ * A holder hands its lease over as a string that two adopters have, while somebody else tries to acquire (S-O): keys
+ * vanish at any time from any number of nodes, unseen, and the string may be used at any time, however late.
  */
 final class HandoverModel extends LeaseModel {
 

@@ -4,9 +4,9 @@ package io.camelredlock.core.specification;
 import java.util.Arrays;
 
 /**
- * Clients that each acquire one resource once, keep it by rounds of extension and lose it, at nodes that may forget the keys;
- * messages take any time or never arrive, and all clocks of clients tick together. The common part of {@link TakeoverModel}
- * and {@link HandoverModel}.
+ * Clients that each acquire one resource once, keep it by rounds of extension and lose it, at nodes that may forget the
+ * keys; messages take any time or never arrive, and all clocks of clients tick together. The common part of {@link
+ * TakeoverModel} and {@link HandoverModel}.
  *
  * <p>A round's deadline is its start and {@code ttl} ticks; events within one tick come in any order.
  */
@@ -20,7 +20,9 @@ abstract class LeaseModel extends ExhaustiveModel {
     static final int HELD = 3;
     static final int OVER = 4;
 
-    /** Fields of a client: its phase, ticks until its deadline, ticks it must still wait, ticks its round is good for. */
+    /**
+     * Fields of a client: its phase, ticks until its deadline, ticks it must still wait, ticks its round is good for.
+     */
     static final int PHASE = 0;
 
     static final int LEFT = 1;
@@ -142,7 +144,10 @@ abstract class LeaseModel extends ExhaustiveModel {
         });
     }
 
-    /** S-E2: a quorum of full nodes agreed before the deadline. What was provisional when the round began is full now (S-H). */
+    /**
+     * S-E2: a quorum of full nodes agreed before the deadline. What was provisional when the round began is full now
+     * (S-H).
+     */
     final void endRound(byte[] state, int client) {
         boolean open = isAlive(state, client) && client(state, client, ROUND) > 0;
         if (!open || count(state, client, FULL) < quorum) {

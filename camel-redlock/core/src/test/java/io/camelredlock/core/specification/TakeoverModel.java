@@ -6,7 +6,10 @@ import java.util.Arrays;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** When a new holder may begin (S-T) and a healed node counts (S-H). Keys vanish unseen in strict mode, with evidence in guarded. */
+/**
+ * When a new holder may begin (S-T) and a healed node counts (S-H). Keys vanish unseen in strict mode, with evidence in
+ * guarded.
+ */
 final class TakeoverModel extends LeaseModel {
 
     /** Deliberate bugs. */

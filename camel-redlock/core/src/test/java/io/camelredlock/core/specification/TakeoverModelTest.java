@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** No loss of data gives two holders, and each rule is needed for that. {@code -Dmodels=large} adds scopes that take minutes. */
+/**
+ * No loss of data gives two holders, and each rule is needed for that. {@code -Dmodels=large} adds scopes that take
+ * minutes.
+ */
 @Tag("slow")
 class TakeoverModelTest {
 

@@ -40,7 +40,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every call ends by its own timeout, whatever the nodes do. All other timeouts are longer than the test's patience. */
+/**
+ * Every call ends by its own timeout, whatever the nodes do. All other timeouts are longer than the test's patience.
+ */
 @Tag("slow")
 final class CallTimeoutsIT {
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A caller leaves while its attempt waits for a hung node. The next caller gets the lock although it has little time. */
+/**
+ * A caller leaves while its attempt waits for a hung node. The next caller gets the lock although it has little time.
+ */
 @Tag("slow")
 @Tag("lengthy")
 final class LeavingCallerIT {

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A JVM that leads a thousand namespaces: prints {@code all lead}, then its number of threads for each line it reads. */
+/**
+ * A JVM that leads a thousand namespaces: prints {@code all lead}, then its number of threads for each line it reads.
+ */
 final class ThousandElections {
 
     private ThousandElections() {}

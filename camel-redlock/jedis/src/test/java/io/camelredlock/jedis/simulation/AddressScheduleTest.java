@@ -18,7 +18,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Directed schedules for addresses that return (S-D4), unused servers (S-T7) and evictions (S-T6). The referee checks every event. */
+/**
+ * Directed schedules for addresses that return (S-D4), unused servers (S-T7) and evictions (S-T6). The referee checks
+ * every event.
+ */
 @ExtendWith(MutedLog.class)
 class AddressScheduleTest {
 
@@ -96,7 +99,10 @@ class AddressScheduleTest {
         takesOver(scene, scene.join(RedlockOptions.builder()).acquire(Duration.ofSeconds(10)), 45_000);
     }
 
-    /** To the last member, this looks just like a short job on a master whose replica is down. So each such job has to wait. */
+    /**
+     * To the last member, this looks just like a short job on a master whose replica is down. So each such job has to
+     * wait.
+     */
     @Test
     void newMemberWaitsWhenTheAddressReturnsTwice() {
         FailoverScene scene = new FailoverScene(Kind.ADDRESS_BY_DEFAULT, 1);

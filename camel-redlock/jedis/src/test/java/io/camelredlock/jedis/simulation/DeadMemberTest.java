@@ -19,7 +19,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the line of a silent member costs a newcomer, and why it cannot cost less (S-P6, S-P7). Leases and lines last 4 s. */
+/**
+ * What the line of a silent member costs a newcomer, and why it cannot cost less (S-P6, S-P7). Leases and lines last 4
+ * s.
+ */
 @ExtendWith(MutedLog.class)
 class DeadMemberTest {
 

@@ -36,7 +36,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Replicated nodes and members that want one lock or leadership, under the simulation's referee. A test directs the faults. */
+/**
+ * Replicated nodes and members that want one lock or leadership, under the simulation's referee. A test directs the
+ * faults.
+ */
 final class FailoverScene {
 
     static final Duration MAX_TTL = Duration.ofSeconds(4);

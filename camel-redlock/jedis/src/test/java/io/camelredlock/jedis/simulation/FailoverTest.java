@@ -15,7 +15,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Directed schedules: for each rule of replicated nodes, the situation that needs it. The referee checks every event. */
+/**
+ * Directed schedules: for each rule of replicated nodes, the situation that needs it. The referee checks every event.
+ */
 @ExtendWith(MutedLog.class)
 class FailoverTest {
 

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Directed schedules for leaders that keep their term (S-Y). The referee checks every event.
  *
- * <p>Most have one shape. The leader is cut off right after an extension, so its key on the old master expires 4 s later. After 3 s the
- * replica is promoted, and the leader moves there. A rival stays on the old master.
+ * <p>Most have one shape. The leader is cut off right after an extension, so its key on the old master expires 4 s
+ * later. After 3 s the replica is promoted, and the leader moves there. A rival stays on the old master.
  */
 @ExtendWith(MutedLog.class)
 class KeptTermTest {

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs random schedules of all modes on the shipped scripts. These are slower than their model, so they get fewer seeds. */
+/**
+ * Runs random schedules of all modes on the shipped scripts. These are slower than their model, so they get fewer
+ * seeds.
+ */
 @Tag("slow")
 @ExtendWith(MutedLog.class)
 class LuaSimulationTest {

@@ -37,8 +37,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Directed schedules for the roll call (S-P). The referee checks every event. Leases and lines last 4 s, and members call every second.
- * A replica lacks all keys unless a test lets it catch up. A <em>ghost</em> is a line that the test writes itself.
+ * Directed schedules for the roll call (S-P). The referee checks every event. Leases and lines last 4 s, and members
+ * call every second. A replica lacks all keys unless a test lets it catch up. A <em>ghost</em> is a line that the test
+ * writes itself.
  */
 @ExtendWith(MutedLog.class)
 class RollCallTest {
@@ -339,7 +340,10 @@ class RollCallTest {
         assertThat(rival.holds()).isTrue();
     }
 
-    /** A cost that the manual states. The lease without a key ends no sooner than the lines, so nobody can end the roll call. */
+    /**
+     * A cost that the manual states. The lease without a key ends no sooner than the lines, so nobody can end the roll
+     * call.
+     */
     @Test
     void longLeaseWithoutItsKeyEndsOtherLeasesAndCostsTheFullWait() {
         on(Kind.ADDRESS);

@@ -14,7 +14,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Compares the waits for a busy lock with those under 0.7.0, the last release without streaks (S-A8), in virtual time. */
+/**
+ * Compares the waits for a busy lock with those under 0.7.0, the last release without streaks (S-A8), in virtual time.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("upgrade")

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Today's release of a lock clears the record of a lease that ran out (S-T8), so the meta hash soon expires. Release 0.13.0
- * keeps that record. The deployment fails if two members own at once, or if a fencing token falls.
+ * Today's release of a lock clears the record of a lease that ran out (S-T8), so the meta hash soon expires. Release
+ * 0.13.0 keeps that record. The deployment fails if two members own at once, or if a fencing token falls.
  */
 @Tag("slow")
 @Tag("scenario")

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Servers that members of one earlier release share with today's. All members log in as the ACL user of that release's manual. */
+/**
+ * Servers that members of one earlier release share with today's. All members log in as the ACL user of that release's
+ * manual.
+ */
 final class Deployment implements AutoCloseable {
 
     private final EarlierRelease release;
@@ -55,7 +58,10 @@ final class Deployment implements AutoCloseable {
         return log;
     }
 
-    /** Starts a member of the earlier release, with these settings of a {@link PortableMember}, and waits until all nodes vote. */
+    /**
+     * Starts a member of the earlier release, with these settings of a {@link PortableMember}, and waits until all
+     * nodes vote.
+     */
     VersionedMember released(String... settings) {
         return released(PortableMember.class, settings);
     }

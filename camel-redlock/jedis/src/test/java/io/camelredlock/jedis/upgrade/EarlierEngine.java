@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Runs the engine of a release in this JVM, so that it can share model servers and virtual time with today's. The engine's own classes
- * come from the release. The types through which it talks to nodes and callers are today's.
+ * Runs the engine of a release in this JVM, so that it can share model servers and virtual time with today's. The
+ * engine's own classes come from the release. The types through which it talks to nodes and callers are today's.
  */
 final class EarlierEngine extends URLClassLoader implements BusyLock.Engine {
 

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Members of 0.5.0 know no ledger. They share released hashes and evicting servers with today's, and then replace them (S-G2, S-G3). */
+/**
+ * Members of 0.5.0 know no ledger. They share released hashes and evicting servers with today's, and then replace them
+ * (S-G2, S-G3).
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("upgrade")

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Marks and the operator's commands work on every topology, beside a member of 0.2.0 and as the ACL user of its manual. */
+/**
+ * Marks and the operator's commands work on every topology, beside a member of 0.2.0 and as the ACL user of its manual.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("upgrade")

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The intervals in which members owned a lock or a leadership. JVMs on one machine share {@link System#nanoTime}. Thread-safe. */
+/**
+ * The intervals in which members owned a lock or a leadership. JVMs on one machine share {@link System#nanoTime}.
+ * Thread-safe.
+ */
 public final class OwnershipLog {
 
     private record Owned(String member, long token, long from, long to) {}

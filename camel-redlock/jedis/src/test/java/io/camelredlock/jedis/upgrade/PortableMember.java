@@ -27,11 +27,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A member that uses only the API of 0.1.0, so that it runs on every release. It answers each command on standard input with
- * one line, and reports to the {@link OwnershipLog} when it owns the lock {@code orders} or the leadership {@code reports}.
+ * A member that uses only the API of 0.1.0, so that it runs on every release. It answers each command on standard input
+ * with one line, and reports to the {@link OwnershipLog} when it owns the lock {@code orders} or the leadership {@code
+ * reports}.
  *
- * <p>The arguments are {@code name=value}: nodes, and optionally previousNodes, clusterId, username, password, takeover, addressLag, ttl and maxTtl
- * (milliseconds). With {@code ttl=default} the engine has its default times.
+ * <p>The arguments are {@code name=value}: nodes, and optionally previousNodes, clusterId, username, password,
+ * takeover, addressLag, ttl and maxTtl (milliseconds). With {@code ttl=default} the engine has its default times.
  */
 final class PortableMember {
 

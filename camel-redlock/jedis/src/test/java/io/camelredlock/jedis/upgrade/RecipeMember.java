@@ -12,7 +12,10 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** A member that uses the marks and permits of 0.3.0. It has the arguments of a {@link PortableMember}, and answers as that does. */
+/**
+ * A member that uses the marks and permits of 0.3.0. It has the arguments of a {@link PortableMember}, and answers as
+ * that does.
+ */
 final class RecipeMember {
 
     static final int PERMITS = 3;

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The nodes of a running deployment, and its longest ttl, are changed by restarting its members one by one, twice (S-N3). */
+/**
+ * The nodes of a running deployment, and its longest ttl, are changed by restarting its members one by one, twice
+ * (S-N3).
+ */
 @Tag("slow")
 final class RollingChangeIT {
 

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Today's members wait less than those of 0.2.0, and record more on the server to do so. Each release must still wait for a holder of
- * the other. That holder is cut off, so it works until its lease ends, and a wait that is too short shows as two owners.
+ * Today's members wait less than those of 0.2.0, and record more on the server to do so. Each release must still wait
+ * for a holder of the other. That holder is cut off, so it works until its lease ends, and a wait that is too short
+ * shows as two owners.
  */
 @Tag("slow")
 @Tag("scenario")

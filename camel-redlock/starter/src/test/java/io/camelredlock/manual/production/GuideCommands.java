@@ -13,8 +13,8 @@ import org.springframework.core.io.ClassPathResource;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Runs the production guide's check before a deployment and its {@code preStop} hook against one member. They need {@code curl} and
- * {@code timeout} on the path, and find a login in the folder {@code home}.
+ * Runs the production guide's check before a deployment and its {@code preStop} hook against one member. They need
+ * {@code curl} and {@code timeout} on the path, and find a login in the folder {@code home}.
  */
 public record GuideCommands(String address, Path home) {
 

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 
-/** The files of the guide for production pass every event of the drill. Of our options, only the drill's own call changes any. */
+/**
+ * The files of the guide for production pass every event of the drill. Of our options, only the drill's own call
+ * changes any.
+ */
 @Tag("slow")
 @Tag("scenario")
 final class ProductionDrillIT {

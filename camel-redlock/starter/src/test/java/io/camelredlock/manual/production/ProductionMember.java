@@ -13,7 +13,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The application around the guide's files. It adds only the bean that the routes call, and prints its management port. */
+/**
+ * The application around the guide's files. It adds only the bean that the routes call, and prints its management port.
+ */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 public class ProductionMember {
@@ -32,7 +34,10 @@ public class ProductionMember {
         return new Shop(Path.of(ledgers), member);
     }
 
-    /** Appends a line to the route's ledger before and after each piece of work, so the file has the order of all members' work. */
+    /**
+     * Appends a line to the route's ledger before and after each piece of work, so the file has the order of all
+     * members' work.
+     */
     public record Shop(Path ledgers, String member) {
 
         private static final long WORK_MILLIS = 700;

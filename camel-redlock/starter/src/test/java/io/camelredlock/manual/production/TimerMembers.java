@@ -21,7 +21,10 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Web applications in this JVM that share one {@code master:} timer, and the history of its runs. Closing them closes their Redis too. */
+/**
+ * Web applications in this JVM that share one {@code master:} timer, and the history of its runs. Closing them closes
+ * their Redis too.
+ */
 final class TimerMembers implements AutoCloseable {
 
     static final String NAMESPACE = "stock";

@@ -10,8 +10,8 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
 
 /**
- * The engine of {@code .ci/docker-engine} can neither pull images nor map ports. There, this replaces the sample's container by one
- * of the local image on the host's network. On any other engine the sample runs unchanged.
+ * The engine of {@code .ci/docker-engine} can neither pull images nor map ports. There, this replaces the sample's
+ * container by one of the local image on the host's network. On any other engine the sample runs unchanged.
  */
 final class LocalImage implements BeanPostProcessor, PriorityOrdered {
 

@@ -19,7 +19,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
-/** A method works for longer than a takeover wait, or than the stop of its application. All options have their defaults. */
+/**
+ * A method works for longer than a takeover wait, or than the stop of its application. All options have their defaults.
+ */
 @Tag("slow")
 @Tag("lengthy")
 final class LongJobIT {

@@ -16,7 +16,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.util.ClassUtils;
 
-/** A placeholder that stays as text in a prefix, a cluster id or a job's name gets a warning, and the text stays in use. */
+/**
+ * A placeholder that stays as text in a prefix, a cluster id or a job's name gets a warning, and the text stays in use.
+ */
 @Tag("thorough")
 @ExtendWith(OutputCaptureExtension.class)
 final class PlaceholdersIT {

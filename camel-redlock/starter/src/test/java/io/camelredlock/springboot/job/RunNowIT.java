@@ -23,7 +23,10 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A job that asks for the lock of its own tick gets a warning, and the manual's two ways to start a job by hand get none. */
+/**
+ * A job that asks for the lock of its own tick gets a warning, and the manual's two ways to start a job by hand get
+ * none.
+ */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 final class RunNowIT {

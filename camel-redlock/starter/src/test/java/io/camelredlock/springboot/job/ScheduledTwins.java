@@ -26,7 +26,9 @@ import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
-/** An application with every attribute of {@code @Scheduled}, which runs with {@link OncePerTick} at work and without. */
+/**
+ * An application with every attribute of {@code @Scheduled}, which runs with {@link OncePerTick} at work and without.
+ */
 final class ScheduledTwins {
 
     static final String SKIP_ROW =

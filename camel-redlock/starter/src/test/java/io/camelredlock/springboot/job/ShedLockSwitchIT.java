@@ -24,8 +24,8 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Runs the deployments of src-docs/start/shedlock.md beside the real ShedLock. The method fires every second. ShedLock knows no ticks,
- * so for it a night lasts as long as its key, and each further firing stands for a member that is late.
+ * Runs the deployments of src-docs/start/shedlock.md beside the real ShedLock. The method fires every second. ShedLock
+ * knows no ticks, so for it a night lasts as long as its key, and each further firing stands for a member that is late.
  */
 @Tag("slow")
 @Tag("lengthy")

@@ -43,7 +43,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 
-/** Redis, an engine, and a database behind Hibernate. Each application on top is cheap, and has given no warning yet. */
+/**
+ * Redis, an engine, and a database behind Hibernate. Each application on top is cheap, and has given no warning yet.
+ */
 final class BoxOffice implements AutoCloseable {
 
     final RedisNodes nodes = RedisNodes.start(1);

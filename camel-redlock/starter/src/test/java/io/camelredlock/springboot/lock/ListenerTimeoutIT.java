@@ -20,7 +20,9 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 
-/** A short timeout is warned of in a message listener, and nowhere else. The messages come through a Redis of their own. */
+/**
+ * A short timeout is warned of in a message listener, and nowhere else. The messages come through a Redis of their own.
+ */
 @Tag("slow")
 @Tag("camel-contract")
 @Isolated

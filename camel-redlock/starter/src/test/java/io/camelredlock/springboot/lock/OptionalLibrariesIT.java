@@ -24,7 +24,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
-/** The annotation works in a transaction, and warns of nothing, in a JVM that lacks the libraries that it can look into. */
+/**
+ * The annotation works in a transaction, and warns of nothing, in a JVM that lacks the libraries that it can look into.
+ */
 @Tag("slow")
 @Tag("scenario")
 final class OptionalLibrariesIT {

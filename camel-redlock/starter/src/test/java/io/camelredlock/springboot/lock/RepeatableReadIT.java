@@ -24,7 +24,10 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The pool sets REPEATABLE READ, as MySQL does. A caller that has read before the lock then sells the last ticket twice. */
+/**
+ * The pool sets REPEATABLE READ, as MySQL does. A caller that has read before the lock then sells the last ticket
+ * twice.
+ */
 @Tag("slow")
 @Tag("camel-contract")
 @Isolated

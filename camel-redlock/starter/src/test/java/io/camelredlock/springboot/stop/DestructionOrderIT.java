@@ -21,8 +21,8 @@ import org.springframework.core.task.SyncTaskExecutor;
 import org.springframework.util.ClassUtils;
 
 /**
- * An engine of the application's own outlasts Spring's executors. All other beans keep Spring's order, because they may hand their
- * last work to an executor through {@code @Async}, of which Spring knows no dependency.
+ * An engine of the application's own outlasts Spring's executors. All other beans keep Spring's order, because they may
+ * hand their last work to an executor through {@code @Async}, of which Spring knows no dependency.
  */
 @Tag("thorough")
 final class DestructionOrderIT {

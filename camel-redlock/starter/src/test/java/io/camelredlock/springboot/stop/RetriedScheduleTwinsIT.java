@@ -36,8 +36,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
- * Two members contend in a method with {@code @Scheduled}, {@code @Retryable} and {@code @WithLock}, and the holder closes. Its call ends
- * as it does without the lock. That twin is also the control: it must count overlaps.
+ * Two members contend in a method with {@code @Scheduled}, {@code @Retryable} and {@code @WithLock}, and the holder
+ * closes. Its call ends as it does without the lock. That twin is also the control: it must count overlaps.
  */
 @Tag("slow")
 @Tag("stops")
@@ -46,7 +46,9 @@ final class RetriedScheduleTwinsIT {
     private enum Ending {
         /** The call fails during the stop, and its next attempt has to win the lock back. */
         RETRIED,
-        /** The call outlasts the timeout, and still tidies up after Spring has interrupted it and the engine has closed. */
+        /**
+         * The call outlasts the timeout, and still tidies up after Spring has interrupted it and the engine has closed.
+         */
         INTERRUPTED
     }
 
@@ -188,7 +190,10 @@ final class RetriedScheduleTwinsIT {
     @EnableScheduling
     static class Application {
 
-        /** This is what {@code @EnableRetry} declares. That annotation needs AspectJ, which would change the proxies of all other tests. */
+        /**
+         * This is what {@code @EnableRetry} declares. That annotation needs AspectJ, which would change the proxies of
+         * all other tests.
+         */
         @Bean
         @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
         static RetryConfiguration retries() {

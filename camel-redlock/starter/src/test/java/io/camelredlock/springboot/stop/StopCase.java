@@ -4,7 +4,10 @@ package io.camelredlock.springboot.stop;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One run of the twin test: where the work runs, how it locks, and how the application stops. Each way has a lock of its own. */
+/**
+ * One run of the twin test: where the work runs, how it locks, and how the application stops. Each way has a lock of
+ * its own.
+ */
 record StopCase(Place place, List<Way> ways, Stop stop) {
 
     enum Way {

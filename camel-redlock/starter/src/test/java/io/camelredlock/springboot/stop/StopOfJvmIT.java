@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The stops that end the JVM: the twin test's SIGTERM, and {@code System.exit} in code that the stop would wait for. */
+/**
+ * The stops that end the JVM: the twin test's SIGTERM, and {@code System.exit} in code that the stop would wait for.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("stops")

@@ -35,7 +35,10 @@ import org.apache.camel.CamelContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Stops a {@link Workshop} in the middle of its work, without locks and with them, while a second member asks for the same locks. */
+/**
+ * Stops a {@link Workshop} in the middle of its work, without locks and with them, while a second member asks for the
+ * same locks.
+ */
 final class StopTwins {
 
     private static final Path PAGE = Path.of("../../src-docs/operate/shutdown.md");

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A stop of Camel or Spring finishes the same work with locks as without. {@code -Dstops.only='ASYNC.*'} picks cases. */
+/**
+ * A stop of Camel or Spring finishes the same work with locks as without. {@code -Dstops.only='ASYNC.*'} picks cases.
+ */
 @Tag("slow")
 @Tag("stops")
 final class StopTwinsIT {

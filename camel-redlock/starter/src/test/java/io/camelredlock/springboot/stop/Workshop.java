@@ -51,8 +51,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The application of the twin test. A job has two parts, each under the lock: the first runs when the stop begins, and the second
- * asks for its lock afterwards. Without nodes, the same code runs without locks. No time-out ends a stop before the test's patience.
+ * The application of the twin test. A job has two parts, each under the lock: the first runs when the stop begins, and
+ * the second asks for its lock afterwards. Without nodes, the same code runs without locks. No time-out ends a stop
+ * before the test's patience.
  */
 @EnableAutoConfiguration
 @EnableAsync

@@ -30,7 +30,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.annotation.Bean;
 
-/** Starts an application whose jars claim different versions. Each has one of today's classes, and comes first on the class path. */
+/**
+ * Starts an application whose jars claim different versions. Each has one of today's classes, and comes first on the
+ * class path.
+ */
 @Tag("slow")
 @Tag("scenario")
 final class MixedJarsIT {

@@ -17,8 +17,8 @@ public class Bookings {
     }
 
     /**
-     * Returns the number of the seat, or nothing if the concert is sold out. The lock begins before the transaction and ends after its
-     * commit. The method takes an id and not an entity, so that it reads inside the lock.
+     * Returns the number of the seat, or nothing if the concert is sold out. The lock begins before the transaction and
+     * ends after its commit. The method takes an id and not an entity, so that it reads inside the lock.
      */
     @WithLock(value = "concert-#{#id}", timeout = "2s")
     @Transactional

@@ -11,7 +11,10 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Tells a client that it may try again. In each of these cases nothing was booked. Without this class, the answer would be 500. */
+/**
+ * Tells a client that it may try again. In each of these cases nothing was booked. Without this class, the answer would
+ * be 500.
+ */
 @RestControllerAdvice
 class LockAnswers {
 

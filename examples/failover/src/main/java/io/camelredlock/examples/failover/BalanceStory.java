@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** Members join, die and stop. After each step, the remaining members must run equal shares of the twelve partitions. */
+/**
+ * Members join, die and stop. After each step, the remaining members must run equal shares of the twelve partitions.
+ */
 final class BalanceStory implements AutoCloseable {
 
     /** One event with its time, how many partitions moved, and the resulting shares. */

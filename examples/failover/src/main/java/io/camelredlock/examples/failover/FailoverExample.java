@@ -19,17 +19,17 @@ import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.TerminalFailureException;
 
 /**
- * Runs one route in three JVMs, plays the {@link Story}, and draws the run in {@code target/failover.html}. The exit status is 0
- * if the route never had two owners and found a new one after each fault.
+ * Runs one route in three JVMs, plays the {@link Story}, and draws the run in {@code target/failover.html}. The exit
+ * status is 0 if the route never had two owners and found a new one after each fault.
  */
 public final class FailoverExample {
 
     private FailoverExample() {}
 
     /**
-     * Takes {@code --sentinel} or {@code --cluster} instead of five independent nodes, and {@code break-safety} to fail the check.
-     * {@code --failing} breaks a route of the leader, and {@code --pause} pauses all routes, both on one node.
-     * {@code --balance} plays the {@link BalanceStory} instead.
+     * Takes {@code --sentinel} or {@code --cluster} instead of five independent nodes, and {@code break-safety} to fail
+     * the check. {@code --failing} breaks a route of the leader, and {@code --pause} pauses all routes, both on one
+     * node. {@code --balance} plays the {@link BalanceStory} instead.
      */
     public static void main(String[] arguments) throws IOException {
         List<String> words = new ArrayList<>(List.of(String.join(" ", arguments).split(" ")));

@@ -5,7 +5,10 @@ import io.camelredlock.component.RedlockLeadershipPolicy;
 import java.nio.file.Path;
 import org.apache.camel.builder.RouteBuilder;
 
-/** Polls a folder on the leader of {@code orders}. Without the two options, Camel would take a lost folder for an empty one. */
+/**
+ * Polls a folder on the leader of {@code orders}. Without the two options, Camel would take a lost folder for an empty
+ * one.
+ */
 final class InboxRoute extends RouteBuilder {
 
     private final Path inbox;

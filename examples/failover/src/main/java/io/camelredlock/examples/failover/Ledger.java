@@ -15,8 +15,9 @@ import java.util.Locale;
 /**
  * The protected resource: a file that several processes append to and that checks fencing tokens.
  *
- * <p>The first line holds the highest token so far, and the ledger refuses any lower one. It checks and appends under a file lock,
- * so the order of the lines is the true order of the ticks. Within a process, only one thread at a time may append.
+ * <p>The first line holds the highest token so far, and the ledger refuses any lower one. It checks and appends under a
+ * file lock, so the order of the lines is the true order of the ticks. Within a process, only one thread at a time may
+ * append.
  */
 final class Ledger implements AutoCloseable {
 

@@ -7,12 +7,17 @@ import java.nio.file.Path;
 import org.apache.camel.Processor;
 import org.apache.camel.main.Main;
 
-/** One of the JVMs that compete for the route. An application needs neither the {@link Probe} nor {@link ShortLeases}. */
+/**
+ * One of the JVMs that compete for the route. An application needs neither the {@link Probe} nor {@link ShortLeases}.
+ */
 final class Member {
 
     private Member() {}
 
-    /** Runs until SIGTERM. The arguments are its name, the Redis nodes, the ledger's file, false to break the safety, and its inbox. */
+    /**
+     * Runs until SIGTERM. The arguments are its name, the Redis nodes, the ledger's file, false to break the safety,
+     * and its inbox.
+     */
     public static void main(String[] arguments) throws Exception {
         String name = arguments[0];
         boolean safe = Boolean.parseBoolean(arguments[3]);

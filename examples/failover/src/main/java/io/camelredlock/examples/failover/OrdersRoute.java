@@ -5,7 +5,9 @@ import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
 
-/** Runs only on the leader of the namespace {@code orders}. The policy gives each exchange the leader's fencing token. */
+/**
+ * Runs only on the leader of the namespace {@code orders}. The policy gives each exchange the leader's fencing token.
+ */
 final class OrdersRoute extends RouteBuilder {
 
     private final Processor append;

@@ -43,7 +43,10 @@ record PartitionLedgers(List<List<Tick>> ledgers) {
         return List.copyOf(terms.values());
     }
 
-    /** Counts the partitions of each member. A partition counts for the member of its last tick, unless that tick is older. */
+    /**
+     * Counts the partitions of each member. A partition counts for the member of its last tick, unless that tick is
+     * older.
+     */
     Map<String, Integer> sharesSince(long nanos) {
         Map<String, Integer> shares = new TreeMap<>();
         ledgers.stream()

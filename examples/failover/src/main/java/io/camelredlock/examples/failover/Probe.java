@@ -19,7 +19,9 @@ import org.apache.camel.main.BaseMainSupport;
 import org.apache.camel.main.MainListenerSupport;
 import org.awaitility.core.ConditionFactory;
 
-/** Runs inside a member: reports its leadership on standard output and reads the story's commands from standard input. */
+/**
+ * Runs inside a member: reports its leadership on standard output and reads the story's commands from standard input.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // The reports run until the JVM exits.
 final class Probe extends MainListenerSupport {
 

@@ -59,7 +59,9 @@ final class Recording {
     /** A step of the story. The style is fault, order or promotion. */
     record Mark(long nanos, String style, String label) {}
 
-    /** The time from a trigger to the next leader. A busy machine can exceed the expected time, so that is no failure. */
+    /**
+     * The time from a trigger to the next leader. A busy machine can exceed the expected time, so that is no failure.
+     */
     record Gap(Trigger trigger, long from, Term next, Duration expected) {
 
         long millis() {
@@ -151,7 +153,10 @@ final class Recording {
                 .toList();
     }
 
-    /** A member that stops, resigns or is paused releases its lease after its last tick. Any other lease counts until it expires. */
+    /**
+     * A member that stops, resigns or is paused releases its lease after its last tick. Any other lease counts until it
+     * expires.
+     */
     private long end(Event gain) {
         Predicate<Event> ofTerm =
                 event -> event.token() == gain.token() && event.process().equals(gain.process());

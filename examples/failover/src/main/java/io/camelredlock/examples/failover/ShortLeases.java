@@ -4,7 +4,10 @@ package io.camelredlock.examples.failover;
 import io.camelredlock.component.RedlockClusterService;
 import java.time.Duration;
 
-/** Shortens the leases, so that the {@link Story} with all its faults takes less than a minute. Do not copy these values. */
+/**
+ * Shortens the leases, so that the {@link Story} with all its faults takes less than a minute. Do not copy these
+ * values.
+ */
 final class ShortLeases {
 
     static final Duration TTL = Duration.ofSeconds(4);

@@ -69,7 +69,9 @@ final class Story {
         }
     }
 
-    /** A leader that lives but cannot poll hands all its routes over. After two such moves, the only sound member leads. */
+    /**
+     * A leader that lives but cannot poll hands all its routes over. After two such moves, the only sound member leads.
+     */
     void withFailingLeaders() {
         Set<String> failing = new HashSet<>();
         for (int move = 0; move < 2; move++) {
@@ -118,7 +120,9 @@ final class Story {
         watch(MOMENT);
     }
 
-    /** Freezes the leader between its leadership check and its append, where only the fencing token can stop the append. */
+    /**
+     * Freezes the leader between its leadership check and its append, where only the fencing token can stop the append.
+     */
     void freezeLeader() {
         Term old = leader;
         JvmProcess process = members.get(old.member());

@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
- * Three {@link FolderMember}s empty a shared folder, and two of them are killed in the middle of a file. The exit status is 0 if the
- * {@link FileLedger} shows that every file was finished, and that only the work of a killed member was repeated.
+ * Three {@link FolderMember}s empty a shared folder, and two of them are killed in the middle of a file. The exit
+ * status is 0 if the {@link FileLedger} shows that every file was finished, and that only the work of a killed member
+ * was repeated.
  */
 public final class FolderExample {
 

@@ -18,7 +18,10 @@ final class FolderMember extends RouteBuilder {
         this.ledger = ledger;
     }
 
-    /** Runs until it is killed. The arguments are its name, the address of Redis, the shared folder and the ledger's file. */
+    /**
+     * Runs until it is killed. The arguments are its name, the address of Redis, the shared folder and the ledger's
+     * file.
+     */
     public static void main(String[] arguments) throws Exception {
         Main camel = new Main();
         camel.addProperty("camel.component.redlock.nodes", arguments[1]);

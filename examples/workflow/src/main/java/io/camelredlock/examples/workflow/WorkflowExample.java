@@ -11,8 +11,8 @@ import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
  * Orders go through four steps in three JVMs, each under one lock from its first step to its last.
  *
  * <p>Needs nothing but the JDK. Prints each step and a final {@code RESULT} line. Exit status 0: the
- * runs of an order never overlapped, and all completed. With {@code stale} a JVM is frozen in the middle of a step for so
- * long that it loses the lock; exit status 0 then means that the database refused its late write.
+ * runs of an order never overlapped, and all completed. With {@code stale} a JVM is frozen in the middle of a step for
+ * so long that it loses the lock; exit status 0 then means that the database refused its late write.
  */
 public final class WorkflowExample {
 

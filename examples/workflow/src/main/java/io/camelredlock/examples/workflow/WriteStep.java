@@ -6,8 +6,8 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 
 /**
- * Writes one step to the database, with the fencing token of the exchange's lock. Unless that lock was adopted, it first
- * asks the database whether the step is still due.
+ * Writes one step to the database, with the fencing token of the exchange's lock. Unless that lock was adopted, it
+ * first asks the database whether the step is still due.
  */
 final class WriteStep implements Processor {
 

@@ -12,8 +12,9 @@ import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 
 /**
- * The rule that decides what a member takes and gives up: a pure function of its {@link GroupSnapshot}. Members that know
- * the same deal the leaderless namespaces out in the same way, so each namespace has one taker without a coordinator.
+ * The rule that decides what a member takes and gives up: a pure function of its {@link GroupSnapshot}. Members that
+ * know the same deal the leaderless namespaces out in the same way, so each namespace has one taker without a
+ * coordinator.
  *
  * @param shares how many namespaces each member should lead
  * @param take the leaderless namespaces that fall to this member
@@ -94,8 +95,8 @@ record BalancePlan(
     }
 
     /**
-     * Each member gets its share by weight, rounded down. What remains goes first to members that already lead more than
-     * that, so that no namespace moves for the sake of rounding.
+     * Each member gets its share by weight, rounded down. What remains goes first to members that already lead more
+     * than that, so that no namespace moves for the sake of rounding.
      *
      * @param loads how many namespaces each member leads
      */

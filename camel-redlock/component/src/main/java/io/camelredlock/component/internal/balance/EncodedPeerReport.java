@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A {@link PeerReport} as Redis stores it: {@code ID VERSION WEIGHT LEADS DECLINES}, with the sets in Base64. Later releases
- * may append fields.
+ * A {@link PeerReport} as Redis stores it: {@code ID VERSION WEIGHT LEADS DECLINES}, with the sets in Base64. Later
+ * releases may append fields.
  *
  * @param version rises with each change, because a node may still list an older entry of the same member
  */

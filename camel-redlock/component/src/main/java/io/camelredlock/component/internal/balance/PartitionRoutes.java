@@ -83,8 +83,8 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
     }
 
     /**
-     * Adds the routes again after a reload of route files. Camel sends no event for a file that has only templates, so a
-     * reload counts as over when it has added nothing for one period.
+     * Adds the routes again after a reload of route files. Camel sends no event for a file that has only templates, so
+     * a reload counts as over when it has added nothing for one period.
      */
     public void followReloads(CamelContext context, CamelEngine engine) {
 

@@ -16,7 +16,9 @@ record PeerReport(String id, int weight, BitSet leads, BitSet declines) {
         return !declines.get(namespace);
     }
 
-    /** Returns this report without the namespaces that the member leads. The rest stays the same while namespaces move. */
+    /**
+     * Returns this report without the namespaces that the member leads. The rest stays the same while namespaces move.
+     */
     PeerReport withoutLeads() {
         return new PeerReport(id, weight, new BitSet(), declines);
     }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides when one member steps in for a namespace that has no leader. The <i>taker</i>, whom the {@link BalancePlan} has
- * chosen for it, competes at once. The others watch the election after a quarter of a ttl, and compete after half a
+ * Decides when one member steps in for a namespace that has no leader. The <i>taker</i>, whom the {@link BalancePlan}
+ * has chosen for it, competes at once. The others watch the election after a quarter of a ttl, and compete after half a
  * ttl.
  *
  * <p>That time does not run while nobody can act. Without a quorum it stands still, or the first member to return would
@@ -79,12 +79,18 @@ final class Vacancies {
         overdue = vacantFor(ttlNanos / 2, plan, givenUp, nowNanos);
     }
 
-    /** Returns the namespaces for which this member competes whoever their taker is. It goes on until they have a leader. */
+    /**
+     * Returns the namespaces for which this member competes whoever their taker is. It goes on until they have a
+     * leader.
+     */
     BitSet overdue() {
         return overdue;
     }
 
-    /** Returns the namespaces whose holder this member finds out itself, in time to see one outside the group. Call {@link #notePlan} first. */
+    /**
+     * Returns the namespaces whose holder this member finds out itself, in time to see one outside the group. Call
+     * {@link #notePlan} first.
+     */
     BitSet suspect(BalancePlan plan, BitSet givenUp, long nowNanos) {
         return vacantFor(ttlNanos / 4, plan, givenUp, nowNanos);
     }

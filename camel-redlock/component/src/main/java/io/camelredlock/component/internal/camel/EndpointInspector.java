@@ -81,8 +81,8 @@ public final class EndpointInspector {
     }
 
     /**
-     * Reads an option of the endpoint's source by its name in the URI, also if it was set on the component. Returns null
-     * if the option is not set or unknown.
+     * Reads an option of the endpoint's source by its name in the URI, also if it was set on the component. Returns
+     * null if the option is not set or unknown.
      */
     public static @Nullable Object option(Endpoint endpoint, String name) {
         Endpoint source = sourceOf(endpoint);

@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * those values when a thread is constructed, and has no method that reads them. So another thread, the <i>keeper</i>,
  * holds them and runs each construction as a job. Thread-safe.
  *
- * <p>The keeper starts with its first job. It waits for further jobs while it is told to stay, because a copy of a value
- * may refer to its original, and copies of copies would grow without end. Otherwise it ends, and leaves a successor that
- * has not started, and so needs no shutdown.
+ * <p>The keeper starts with its first job. It waits for further jobs while it is told to stay, because a copy of a
+ * value may refer to its original, and copies of copies would grow without end. Otherwise it ends, and leaves a
+ * successor that has not started, and so needs no shutdown.
  *
  * <p>A keeper that stays needs no monitor, which could go to a virtual thread without a carrier. It does run the
  * application's {@code childValue}, which may wait for the caller. That caller then gets a thread without values.
@@ -62,7 +62,10 @@ final class ThreadParent {
         LockSupport.unpark(keeper);
     }
 
-    /** Runs the constructor on the keeper. It must not be the application's, which may need a monitor that the caller holds. */
+    /**
+     * Runs the constructor on the keeper. It must not be the application's, which may need a monitor that the caller
+     * holds.
+     */
     <T> T construct(Callable<T> constructor) {
         Future<?> earlier = overdue;
         if (earlier == null || earlier.isDone()) {

@@ -21,7 +21,10 @@ public final class JobLabels {
 
     private JobLabels() {}
 
-    /** Returns the check for one cluster service. The predicate tells whether operators can pause a namespace of this name. */
+    /**
+     * Returns the check for one cluster service. The predicate tells whether operators can pause a namespace of this
+     * name.
+     */
     public static Check check(Predicate<String> isNamespace) {
         return Check.of(
                 JobLabels.class,

@@ -16,8 +16,9 @@ import org.apache.camel.Route;
 import org.apache.camel.component.kamelet.KameletEndpoint;
 
 /**
- * Finds a Kamelet that a ClusteredRoutePolicy does not start and stop with its user's route, because Camel makes a route of its own
- * from each Kamelet. Camel also invents the id of that route, so the finding goes to the application's.
+ * Finds a Kamelet that a ClusteredRoutePolicy does not start and stop with its user's route, because Camel makes a
+ * route of its own from each Kamelet. Camel also invents the id of that route, so the finding goes to the
+ * application's.
  */
 final class KameletsUnderPolicy {
 
@@ -53,7 +54,10 @@ final class KameletsUnderPolicy {
         return EndpointInspector.isOf(route.getEndpoint(), "kamelet") && RouteNamespaces.stopsByPolicy(route);
     }
 
-    /** Returns the route of the Kamelet that feeds this one. A supervising controller hides it from the context at first. */
+    /**
+     * Returns the route of the Kamelet that feeds this one. A supervising controller hides it from the context at
+     * first.
+     */
     private static Optional<Route> kameletOf(Route route) {
         return RouteOutlines.of(route.getCamelContext()).links().sendersTo(route).stream()
                 .filter(sender -> !sender.equals(route) && sender.getRouteId().equals(Kamelets.routeIdOf(route)))

@@ -18,7 +18,9 @@ import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.apache.camel.support.LanguageSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a slip that makes a step lock another name than its author means, so that it does not exclude a correct route. */
+/**
+ * Finds a slip that makes a step lock another name than its author means, so that it does not exclude a correct route.
+ */
 final class MistypedLockNames {
 
     private static final Pattern INNERMOST_BRACES = Pattern.compile("\\{[^{}]*}");

@@ -54,8 +54,8 @@ final class HungWork {
     }
 
     /**
-     * Corrects a reading of the drain of a stuck route. FORCED makes the drain leave the lease to expire, and only the routes
-     * with {@code resignWhenStuck} have agreed to run beside the next leader. May block.
+     * Corrects a reading of the drain of a stuck route. FORCED makes the drain leave the lease to expire, and only the
+     * routes with {@code resignWhenStuck} have agreed to run beside the next leader. May block.
      */
     RouteWorkSnapshot review(RouteWorkSnapshot reading, boolean isOverdue) {
         if (!isOverdue || (reading.activity() == Activity.QUIET && election.areListenersSettled())) {
@@ -79,7 +79,10 @@ final class HungWork {
         return new RouteWorkSnapshot(Activity.BUSY, others);
     }
 
-    /** Corrects a reading of a drain that waits only for the application's listeners, because its route never ran in this term. */
+    /**
+     * Corrects a reading of a drain that waits only for the application's listeners, because its route never ran in
+     * this term.
+     */
     RouteWorkSnapshot reviewListeners(RouteWorkSnapshot reading, boolean isOverdue) {
         List<String> listeners = election.busyListeners();
         if (listeners.isEmpty()) {

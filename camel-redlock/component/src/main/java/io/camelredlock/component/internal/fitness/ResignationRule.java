@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Decides when a member whose routes fail gives their namespace up, and when it competes again. It only chooses where the
- * member competes, so a wrong choice can delay a leader but never create a second one.
+ * Decides when a member whose routes fail gives their namespace up, and when it competes again. It only chooses where
+ * the member competes, so a wrong choice can delay a leader but never create a second one.
  *
  * <p>The <i>limit</i> is the time set by {@code resignWhenFailing}. A leader whose route has failed for one limit hands
  * over. It is then a <i>last resort</i>: it competes only when nobody has led for some seconds. That <i>spell</i> lasts
@@ -66,8 +66,8 @@ final class ResignationRule {
     private long lastLeaderSince;
 
     /**
-     * Whether no sound member seems to be left. In a large cluster a spell ends before the member's next turn, and each such
-     * member would otherwise move the namespace again after one limit.
+     * Whether no sound member seems to be left. In a large cluster a spell ends before the member's next turn, and each
+     * such member would otherwise move the namespace again after one limit.
      */
     private boolean allSeemToFail;
 
@@ -149,7 +149,10 @@ final class ResignationRule {
         return leads ? wantsOut : isLastResort(now);
     }
 
-    /** Amends the balancer's command, which is always COMPETE for a member without one. Call this several times a second. */
+    /**
+     * Amends the balancer's command, which is always COMPETE for a member without one. Call this several times a
+     * second.
+     */
     synchronized BalancerCommand decide(BalancerCommand asked, Situation situation, long now) {
         if (situation.term() != term) {
             term = situation.term();

@@ -21,11 +21,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Starts the consumer of one {@code master:} route again after it has failed to start, with growing pauses, for as long
- * as one term lasts. camel-master gives up after 5 s whatever its options say. No route controller steps in, because the
- * route itself has started. A consumer that was stopped for a drain starts without a pause when that drain is called off.
+ * as one term lasts. camel-master gives up after 5 s whatever its options say. No route controller steps in, because
+ * the route itself has started. A consumer that was stopped for a drain starts without a pause when that drain is
+ * called off.
  *
- * <p>If camel-master has created the consumer, this class starts that same object, so camel-master still stops it at the
- * end of the term. If not, camel-master hears of the leadership again, and makes a new attempt itself.
+ * <p>If camel-master has created the consumer, this class starts that same object, so camel-master still stops it at
+ * the end of the term. If not, camel-master hears of the leadership again, and makes a new attempt itself.
  *
  * <p>One thread at a time calls {@link #check}. Camel 4.22.1 retries too, but only {@code backOffMaxAttempts} times.
  */

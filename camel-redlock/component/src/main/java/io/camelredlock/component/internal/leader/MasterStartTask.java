@@ -24,7 +24,10 @@ record MasterStartTask(BackgroundTask task) {
                 && PrivateFields.exists(BackgroundTask.class, "latch", CountDownLatch.class);
     }
 
-    /** Removes the task that has just run on this executor; it registers again at its next run. Empty if the task has ended by itself. */
+    /**
+     * Removes the task that has just run on this executor; it registers again at its next run. Empty if the task has
+     * ended by itself.
+     */
     @SuppressWarnings("ReferenceEquality")
     static Optional<MasterStartTask> takeFromRegistry(CamelContext context, ScheduledExecutorService executor) {
         TaskManagerRegistry registry = PluginHelper.getTaskManagerRegistry(context.getCamelContextExtension());

@@ -14,9 +14,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes the {@code master:} pollers of one context wait until its Quartz component has started. Thread-safe.
  *
- * <p>Camel creates that component for the first poller that needs it, and hands it to other threads before it has a scheduler.
- * Their pollers then fail to start, and on Camel 4.22 a retry does not help. Creating the component with the route would run
- * Quartz on every standby.
+ * <p>Camel creates that component for the first poller that needs it, and hands it to other threads before it has a
+ * scheduler. Their pollers then fail to start, and on Camel 4.22 a retry does not help. Creating the component with the
+ * route would run Quartz on every standby.
  */
 final class QuartzStart {
 

@@ -48,7 +48,10 @@ final class RunningListenerCalls {
                 .toList();
     }
 
-    /** Waits for the calls of ClusteredRoutePolicy without a timeout, because Camel's stop would wait for its lock anyway. */
+    /**
+     * Waits for the calls of ClusteredRoutePolicy without a timeout, because Camel's stop would wait for its lock
+     * anyway.
+     */
     void awaitPolicies() {
         try {
             for (Call call : List.copyOf(running)) {

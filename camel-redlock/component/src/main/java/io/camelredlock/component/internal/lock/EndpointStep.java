@@ -15,7 +15,10 @@ public interface EndpointStep {
 
     EndpointStep LOCK = LockOperations::begin;
 
-    /** Runs when the producer starts, after the options have been checked. The resource is null if each exchange has its own. */
+    /**
+     * Runs when the producer starts, after the options have been checked. The resource is null if each exchange has its
+     * own.
+     */
     default void start(CamelContext context, @Nullable String resource) throws Exception {}
 
     StepResult.Pending begin(LockOperations operations, LockStepParameters call, Exchange exchange)

@@ -26,7 +26,10 @@ public record EngineState(
         long takeoverPending,
         Optional<Failover> failover) {
 
-    /** {@code obstacle} names the option or the members that would end a leader's term; empty if nothing would. {@code lockObstacle} says why a roll call would not end the takeover wait of locks. */
+    /**
+     * {@code obstacle} names the option or the members that would end a leader's term; empty if nothing would. {@code
+     * lockObstacle} says why a roll call would not end the takeover wait of locks.
+     */
     public record Failover(Optional<String> obstacle, boolean hasRollCall, Optional<String> lockObstacle) {
 
         Map<String, Object> asMap() {

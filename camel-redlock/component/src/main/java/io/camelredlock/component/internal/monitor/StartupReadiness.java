@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 final class StartupReadiness {
 
     /**
-     * After this time a quorum suffices, so that recurring waits hold no member back. It is longer than the first takeover
-     * wait with the default options or the preset, which is at most about 100 s.
+     * After this time a quorum suffices, so that recurring waits hold no member back. It is longer than the first
+     * takeover wait with the default options or the preset, which is at most about 100 s.
      */
     private static final Duration QUORUM_SUFFICES = Duration.ofMinutes(2);
 

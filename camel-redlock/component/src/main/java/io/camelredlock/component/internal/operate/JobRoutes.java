@@ -30,7 +30,10 @@ record JobRoutes(CamelContext context, Redlock engine) {
         return context.getRoutes().stream().filter(route -> namesIn(route).anyMatch(job::equals));
     }
 
-    /** Whether a step of the job gives each tick a name of its own with {@code lockName}. No outline shows a header that does so. */
+    /**
+     * Whether a step of the job gives each tick a name of its own with {@code lockName}. No outline shows a header that
+     * does so.
+     */
     boolean computesNames(String job) {
         return context.getRoutes().stream()
                 .flatMap(this::stepsIn)

@@ -56,8 +56,9 @@ record PauseReceipt(String member, String digest, List<String> working) {
     }
 
     /**
-     * Decides which members may still work on a paused name. A receipt also counts if its member is not listed, because a member
-     * leaves the list when its stop begins. If the nodes have several receipts of one member, the worst counts.
+     * Decides which members may still work on a paused name. A receipt also counts if its member is not listed, because
+     * a member leaves the list when its stop begins. If the nodes have several receipts of one member, the worst
+     * counts.
      */
     static Map<String, String> waitsFor(String name, String digest, Set<String> members, List<PauseReceipt> receipts) {
         Map<String, String> waitsFor = new TreeMap<>();

@@ -12,7 +12,10 @@ public final class ContextProperties {
 
     private ContextProperties() {}
 
-    /** Empty if Camel cannot resolve the property. With {@code ignoreMissingProperty}, Camel would answer with the placeholder itself. */
+    /**
+     * Empty if Camel cannot resolve the property. With {@code ignoreMissingProperty}, Camel would answer with the
+     * placeholder itself.
+     */
     public static Optional<String> find(CamelContext context, String key) {
         return context.getPropertiesComponent().resolveProperty(key).filter(value -> !value.equals("{{" + key + "}}"));
     }

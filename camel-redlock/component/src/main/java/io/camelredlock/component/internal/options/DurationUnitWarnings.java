@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of a duration that was probably meant to be far longer: {@code 60} for 60 seconds, or {@code 1M} for a month. The value keeps its
- * meaning, because running applications may rely on it. Thread-safe.
+ * Warns of a duration that was probably meant to be far longer: {@code 60} for 60 seconds, or {@code 1M} for a month.
+ * The value keeps its meaning, because running applications may rely on it. Thread-safe.
  */
 public final class DurationUnitWarnings {
 

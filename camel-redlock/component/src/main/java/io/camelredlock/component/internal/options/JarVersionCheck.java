@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs an error if our jars have different versions. Such an application may start well, and fail only at its stop. The check uses no
- * class of the other jars, because they may be of any release.
+ * Logs an error if our jars have different versions. Such an application may start well, and fail only at its stop. The
+ * check uses no class of the other jars, because they may be of any release.
  */
 final class JarVersionCheck {
 
@@ -53,7 +53,10 @@ final class JarVersionCheck {
         }
     }
 
-    /** Empty if the jar is absent or has lost Maven's file. Only the file beside the class counts, because another jar may have a copy. */
+    /**
+     * Empty if the jar is absent or has lost Maven's file. Only the file beside the class counts, because another jar
+     * may have a copy.
+     */
     private static Optional<String> versionOf(String artifact, String classFile, ClassLoader loader) {
         String file = "META-INF/maven/io.camelredlock/" + artifact + "/pom.properties";
         try {

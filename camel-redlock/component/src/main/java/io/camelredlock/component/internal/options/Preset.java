@@ -75,8 +75,9 @@ public enum Preset {
     }
 
     /**
-     * Adds the note from {@link #describe} to a refusal that names an option which the preset has set, because the user has never
-     * written that option. The result replaces the refusal instead of wrapping it, since some reports show only the innermost cause.
+     * Adds the note from {@link #describe} to a refusal that names an option which the preset has set, because the user
+     * has never written that option. The result replaces the refusal instead of wrapping it, since some reports show
+     * only the innermost cause.
      */
     public static IllegalArgumentException explain(IllegalArgumentException refusal, String note) {
         String message = String.valueOf(refusal.getMessage());

@@ -51,8 +51,8 @@ public final class SharedEngineOptionCheck {
     }
 
     /**
-     * Copies the options with sorted lists of nodes in one spelling. Credentials and database move from the URLs to their options,
-     * so a message may show the lists.
+     * Copies the options with sorted lists of nodes in one spelling. Credentials and database move from the URLs to
+     * their options, so a message may show the lists.
      */
     private static RedlockConfiguration normalized(RedlockConfiguration given, RedlockConfiguration service) {
         RedlockConfiguration copy = OPTIONS.configurationOf(given);

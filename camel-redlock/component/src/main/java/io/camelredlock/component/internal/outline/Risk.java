@@ -17,7 +17,9 @@ public record Risk(
         this(id, harm, cure, null);
     }
 
-    /** Files the risk under another route, such as a called one. That gets one finding, however many routes report it. */
+    /**
+     * Files the risk under another route, such as a called one. That gets one finding, however many routes report it.
+     */
     public Risk about(Route route) {
         return new Risk(id, harm, cure, route);
     }

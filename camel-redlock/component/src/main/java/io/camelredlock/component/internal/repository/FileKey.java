@@ -70,7 +70,9 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             return (GenericFile<?>) unrouted.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE);
         }
 
-        /** Returns the file that the exchange carries. With preMove, Camel updates that copy instead of the listed file. */
+        /**
+         * Returns the file that the exchange carries. With preMove, Camel updates that copy instead of the listed file.
+         */
         GenericFile<?> fileIn(Exchange exchange) {
             return exchange.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE) instanceof GenericFile<?> moved
                             && file().getAbsoluteFilePath().equals(moved.getCopyFromAbsoluteFilePath())
@@ -109,8 +111,8 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     /**
      * Takes the key for an exchange from a {@code file:} endpoint. Empty if this poll must skip the file.
      *
-     * <p>The path comes first. Otherwise a member that is about to skip the file could hold its later key, just when the
-     * worker wants to take that.
+     * <p>The path comes first. Otherwise a member that is about to skip the file could hold its later key, just when
+     * the worker wants to take that.
      */
     static Optional<TakenKey> take(String key, Exchange owner, RepositoryParts repository) throws InterruptedException {
         FolderOptions folder = FolderOptions.of(owner.getFromEndpoint()).orElseThrow();
@@ -137,7 +139,9 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
         }
     }
 
-    /** Tries to lease the file's path. The path is relative, because members may mount the folder in different places. */
+    /**
+     * Tries to lease the file's path. The path is relative, because members may mount the folder in different places.
+     */
     private static Optional<Lease> leasePath(Listing listing, RepositoryParts repository) throws InterruptedException {
         RepositorySettings settings = repository.settings();
         Redlock redlock = repository.engine().redlock();

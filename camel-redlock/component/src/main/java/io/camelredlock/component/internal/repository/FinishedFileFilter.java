@@ -6,11 +6,11 @@ import org.apache.camel.component.file.GenericFileEndpoint;
 import org.apache.camel.spi.IdempotentRepository;
 
 /**
- * Keeps finished files out of the listing of a folder with the idempotent read lock. Camel tries that lock only after it has
- * cut the listing to its limit, so finished files could fill every poll. Thread-safe.
+ * Keeps finished files out of the listing of a folder with the idempotent read lock. Camel tries that lock only after
+ * it has cut the listing to its limit, so finished files could fill every poll. Thread-safe.
  *
- * <p>This class wraps the endpoint's inProgressRepository, which has the last word on a listed file. Camel's option filter would also be
- * asked for done files, and for files that a later filter rejects.
+ * <p>This class wraps the endpoint's inProgressRepository, which has the last word on a listed file. Camel's option
+ * filter would also be asked for done files, and for files that a later filter rejects.
  */
 record FinishedFileFilter(IdempotentRepository inProgress, FolderKeyLister folder, Supplier<RepositoryOperations> keys)
         implements IdempotentRepository {

@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the keys that one commit or exchange ends, so that they take a few round trips together. Confined to its thread. */
+/**
+ * Collects the keys that one commit or exchange ends, so that they take a few round trips together. Confined to its
+ * thread.
+ */
 final class KeyBatch {
 
     private static final ThreadLocal<@Nullable KeyBatch> OPEN = new ThreadLocal<>();

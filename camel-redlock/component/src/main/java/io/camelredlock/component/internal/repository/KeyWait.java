@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
  * The wait of one exchange for one key. Not thread-safe.
  *
  * <p>A batch keeps the keys of its parts until it ends, so two batches can wait for each other. An exchange that waits
- * while it keeps keys therefore raises a counter for the key it wants, once a second. It gives up if it sees the counter
- * of one of its own keys rise, and that key sorts after the one it wants. Every cycle of waits has such an exchange, and
- * a cycle of two has exactly one. A batch whose keys nobody wants keeps the whole timeout.
+ * while it keeps keys therefore raises a counter for the key it wants, once a second. It gives up if it sees the
+ * counter of one of its own keys rise, and that key sorts after the one it wants. Every cycle of waits has such an
+ * exchange, and a cycle of two has exactly one. A batch whose keys nobody wants keeps the whole timeout.
  */
 final class KeyWait {
 

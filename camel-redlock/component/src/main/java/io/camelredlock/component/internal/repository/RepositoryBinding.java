@@ -134,7 +134,9 @@ public final class RepositoryBinding {
         monitor.unregister();
     }
 
-    /** Forgets the keys and the folders, because after a restart the context has another component and other endpoints. */
+    /**
+     * Forgets the keys and the folders, because after a restart the context has another component and other endpoints.
+     */
     void reset() {
         keys = null;
         listed = null;

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An idempotentKey that gives a listed file the same key each time. With {@code idempotent=true}, Camel before 4.22
  * computes the key again from the headers that the route has left. It would confirm a key that nobody took, and pass no
- * exchange from which the repository could tell the right one. Camel 4.22 keeps the key in a property instead, which the
- * route may clear. Thread-safe.
+ * exchange from which the repository could tell the right one. Camel 4.22 keeps the key in a property instead, which
+ * the route may clear. Thread-safe.
  */
 final class StableFileKeyExpression extends ExpressionAdapter {
 

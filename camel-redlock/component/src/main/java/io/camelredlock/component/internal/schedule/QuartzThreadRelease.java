@@ -21,8 +21,8 @@ import org.apache.camel.support.PluginHelper;
  * Gives Quartz its thread back when an exchange reaches {@code oncePerTick}. Thread-safe.
  *
  * <p>camel-quartz blocks one of its ten threads until the exchange completes, so ten waiting ticks would hold up all
- * other jobs. It blocks in the context's await manager. This class wraps that manager, and ends the wait early for these
- * exchanges only. They continue like those of a timer. No Camel release up to 4.22 makes this unnecessary.
+ * other jobs. It blocks in the context's await manager. This class wraps that manager, and ends the wait early for
+ * these exchanges only. They continue like those of a timer. No Camel release up to 4.22 makes this unnecessary.
  */
 record QuartzThreadRelease(AsyncProcessorAwaitManager manager) implements AsyncProcessorAwaitManager {
 

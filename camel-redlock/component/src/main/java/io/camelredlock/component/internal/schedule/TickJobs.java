@@ -168,7 +168,9 @@ public final class TickJobs {
                 .map(Job::recipe);
     }
 
-    /** Searches the routes for jobs again if they have changed. A route that starts later gets its consumer only then. */
+    /**
+     * Searches the routes for jobs again if they have changed. A route that starts later gets its consumer only then.
+     */
     private boolean scanIfOutdated(CamelEngine engine, CamelContext context) {
         if (!haveStepsChanged
                 && scannedRoutes == context.getRoutesSize()

@@ -34,8 +34,8 @@ final class CallStack {
     }
 
     /**
-     * Whether foreign code has asked Camel to process an exchange. Code that only runs a task or a callback of Camel, as
-     * a thread pool or a JdbcTemplate does, does not count.
+     * Whether foreign code has asked Camel to process an exchange. Code that only runs a task or a callback of Camel,
+     * as a thread pool or a JdbcTemplate does, does not count.
      */
     static boolean hasApplicationCaller() {
         return StackWalker.getInstance().walk(CallStack::hasApplicationCallerIn);

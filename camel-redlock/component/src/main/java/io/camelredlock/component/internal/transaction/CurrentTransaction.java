@@ -33,7 +33,9 @@ public final class CurrentTransaction {
                 || (HAS_JTA && JtaTransactions.of(exchange.getContext()).isOpen());
     }
 
-    /** Whether this thread is in a transaction that may write. A context that has not started may lack its JTA manager. */
+    /**
+     * Whether this thread is in a transaction that may write. A context that has not started may lack its JTA manager.
+     */
     public static boolean mayWrite(CamelContext context) {
         if (HAS_SPRING && SpringTransactions.isActive()) {
             return SpringTransactions.mayWrite();

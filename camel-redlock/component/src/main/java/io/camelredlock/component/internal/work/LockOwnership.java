@@ -34,7 +34,10 @@ final class LockOwnership {
      */
     private final List<Claimant> blockClaimants = new ArrayList<>(1);
 
-    /** Notes that the lock has been entered. That counts as the entry of a lock step, unless {@link #beginBlock} follows. */
+    /**
+     * Notes that the lock has been entered. That counts as the entry of a lock step, unless {@link #beginBlock}
+     * follows.
+     */
     synchronized void enter(Claimant moving) {
         isStepClaimNew = stepClaimant == null;
         stepClaimant = stepClaimant == null ? moving : stepClaimant;

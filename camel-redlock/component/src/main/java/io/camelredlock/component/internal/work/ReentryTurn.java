@@ -92,8 +92,8 @@ public final class ReentryTurn {
     }
 
     /**
-     * Whether the entrant runs in one unit of work with the other exchange. {@link ParallelParts} gives each parallel part a
-     * stand-in for the shared unit, so this compares by identity and counts those as different.
+     * Whether the entrant runs in one unit of work with the other exchange. {@link ParallelParts} gives each parallel
+     * part a stand-in for the shared unit, so this compares by identity and counts those as different.
      */
     boolean sharesUnitWith(ExchangeLineage other) {
         return unit != null && other.unit().is(unit);

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Slows down a thread that ends many locks in a row. Thousands of releases at once would time out behind each other, and
- * so would the commands of other work. Thread-safe.
+ * Slows down a thread that ends many locks in a row. Thousands of releases at once would time out behind each other,
+ * and so would the commands of other work. Thread-safe.
  */
 final class ReleaseThrottle {
 
@@ -17,10 +17,15 @@ final class ReleaseThrottle {
     @GuardedBy("this")
     private final List<CompletableFuture<?>> sent = new ArrayList<>();
 
-    /** Set once a whole batch of releases has failed. Further waits would only hold the thread for the length of an outage. */
+    /**
+     * Set once a whole batch of releases has failed. Further waits would only hold the thread for the length of an
+     * outage.
+     */
     private volatile boolean unanswered;
 
-    /** Call this after ending the lock. Blocks after each full batch, until its releases have succeeded or timed out. */
+    /**
+     * Call this after ending the lock. Blocks after each full batch, until its releases have succeeded or timed out.
+     */
     void after(ExchangeLock lock) {
         CompletableFuture<?> release = lock.sentRelease();
         List<CompletableFuture<?>> batch = release == null || unanswered ? List.of() : fill(release);

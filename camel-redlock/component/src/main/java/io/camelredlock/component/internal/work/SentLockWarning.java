@@ -9,11 +9,11 @@ import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.support.SynchronizationAdapter;
 
 /**
- * Warns of an exchange that has sent its lock to a queue, and then asks for it again or sends to another queue. It changes no
- * lock. Thread-safe.
+ * Warns of an exchange that has sent its lock to a queue, and then asks for it again or sends to another queue. It
+ * changes no lock. Thread-safe.
  *
- * <p>A lock moves because Camel moves the completions of its exchange. So the sender gets this object as a new completion, and
- * Camel's next move reveals exactly those sends that would have taken the lock along.
+ * <p>A lock moves because Camel moves the completions of its exchange. So the sender gets this object as a new
+ * completion, and Camel's next move reveals exactly those sends that would have taken the lock along.
  */
 final class SentLockWarning extends SynchronizationAdapter {
 

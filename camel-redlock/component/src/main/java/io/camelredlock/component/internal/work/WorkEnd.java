@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Work begins in one exchange, and perhaps in a transaction. It has ended when all of these have: the unit of work
  * of that exchange, each copy that took over its completions (as behind {@code seda:}), and the transaction. It is done
- * only if none of them failed. So a part of a split waits for the commit of its parent, and a dead letter channel behind
- * {@code seda:} cannot turn a failure into a success.
+ * only if none of them failed. So a part of a split waits for the commit of its parent, and a dead letter channel
+ * behind {@code seda:} cannot turn a failure into a success.
  *
  * <p>Work that is confined to a block of steps need not wait for the rest of its exchange once its fate is certain:
  * when the block has failed, or when its transaction has committed or rolled back. A retry can therefore begin the work
  * afresh, and the commit of {@code REQUIRES_NEW} stands whatever happens afterwards.
  *
- * <p>Keys and ticks are marked and released at that end, and {@link LockReleaseRule} decides for locks and permits. The listener
- * runs once, on the thread that ends the last of these. {@link WorkEndStateMachine} has the states.
+ * <p>Keys and ticks are marked and released at that end, and {@link LockReleaseRule} decides for locks and permits. The
+ * listener runs once, on the thread that ends the last of these. {@link WorkEndStateMachine} has the states.
  */
 public final class WorkEnd {
 
@@ -153,7 +153,9 @@ public final class WorkEnd {
         }
     }
 
-    /** Reports that the exchange has come back to the step that began the work, so an earlier rollback no longer counts. */
+    /**
+     * Reports that the exchange has come back to the step that began the work, so an earlier rollback no longer counts.
+     */
     void beginAgain(Exchange exchange) {
         hadCaught = hasCaught(exchange);
         if (forgetRollback()) {
@@ -174,7 +176,9 @@ public final class WorkEnd {
         return openIn(exchange).contains(this);
     }
 
-    /** Whether the work ends with the unit of work of the exchange, which a copy may share with the one that began it. */
+    /**
+     * Whether the work ends with the unit of work of the exchange, which a copy may share with the one that began it.
+     */
     public synchronized boolean endsWithUnitOf(Exchange exchange) {
         return isRunningIn(exchange, machine);
     }
@@ -235,7 +239,10 @@ public final class WorkEnd {
         return machine.waitsForTransactionOf(Thread.currentThread());
     }
 
-    /** Whether the work cannot end before the dependent has: it waits for its transaction, or for its steps after {@code seda:}. */
+    /**
+     * Whether the work cannot end before the dependent has: it waits for its transaction, or for its steps after {@code
+     * seda:}.
+     */
     public synchronized boolean waitsFor(Dependent dependent) {
         return machine.waitsForTransactionOf(dependent.transactionThread())
                 || (machine.isHandedOn() && dependent.open().contains(this));
@@ -263,8 +270,8 @@ public final class WorkEnd {
     /**
      * Reports that the exchange has left the block of {@link #ofBlock}.
      *
-     * @param failureIsFinal whether no member may repeat work that has thrown. It then lasts to the end of its exchange,
-     *     which may still retry
+     * @param failureIsFinal whether no member may repeat work that has thrown. It then lasts to the end of its
+     *     exchange, which may still retry
      */
     public void leaveBlock(Exchange exchange, boolean failureIsFinal) {
         change(state -> {
@@ -279,8 +286,8 @@ public final class WorkEnd {
     }
 
     /**
-     * Makes the work independent of its transaction and of the steps after its block. It still waits for a copy that the
-     * block has handed it to. Call this right after {@link #ofBlock}.
+     * Makes the work independent of its transaction and of the steps after its block. It still waits for a copy that
+     * the block has handed it to. Call this right after {@link #ofBlock}.
      */
     public void endWithBlock() {
         endsWithBlock = true;
@@ -332,7 +339,10 @@ public final class WorkEnd {
         }
     }
 
-    /** Applies an event to the state machine. It calls the listener outside the monitor, because that may wait for Redis. */
+    /**
+     * Applies an event to the state machine. It calls the listener outside the monitor, because that may wait for
+     * Redis.
+     */
     private void change(Consumer<WorkEndStateMachine> event) {
         Optional<WorkEndStateMachine.Verdict> end;
         synchronized (this) {

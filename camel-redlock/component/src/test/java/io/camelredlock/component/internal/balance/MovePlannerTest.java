@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Properties of the rule, on seeded random groups. The first seed has the largest group: 50 members, 1,000 namespaces. */
+/**
+ * Properties of the rule, on seeded random groups. The first seed has the largest group: 50 members, 1,000 namespaces.
+ */
 final class MovePlannerTest {
 
     static IntStream seeds() {

@@ -12,8 +12,8 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Members that follow their {@link MovePlanner} on simulated elections. Each sees the group as it was a random number of
- * ticks ago, and a dead member keeps its entry and its leases for up to one ttl.
+ * Members that follow their {@link MovePlanner} on simulated elections. Each sees the group as it was a random number
+ * of ticks ago, and a dead member keeps its entry and its leases for up to one ttl.
  */
 final class SimulatedGroup {
 

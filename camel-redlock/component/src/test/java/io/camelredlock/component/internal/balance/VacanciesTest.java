@@ -16,7 +16,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What member b does about four namespaces without a leader. Of a, b, c and d, it takes number 1 and is the deputy for number 0. */
+/**
+ * What member b does about four namespaces without a leader. Of a, b, c and d, it takes number 1 and is the deputy for
+ * number 0.
+ */
 final class VacanciesTest {
 
     private static final long TTL = 100;

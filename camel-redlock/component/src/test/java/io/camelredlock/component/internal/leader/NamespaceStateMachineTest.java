@@ -17,7 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The table of the machine, and its promises under seeded random events. {@link SimulatedNamespace} checks the drains. */
+/**
+ * The table of the machine, and its promises under seeded random events. {@link SimulatedNamespace} checks the drains.
+ */
 final class NamespaceStateMachineTest {
 
     private static final int SEEDS = LONG ? 5_000 : 100;

@@ -101,7 +101,9 @@ final class DurationUnitWarningsTest {
                 .bind();
     }
 
-    /** Gives each duration a number of its own, as text and as a number. A long counts, whatever the catalogue calls it. */
+    /**
+     * Gives each duration a number of its own, as text and as a number. A long counts, whatever the catalogue calls it.
+     */
     private void assertWarnings(Map<String, JsonObject> options, BiConsumer<String, Object> set) {
         options.forEach((option, about) -> {
             if (about.getString("javaType").matches("(?i).*(duration|long)")) {

@@ -74,7 +74,9 @@ final class UnknownOptionTest {
                 .doesNotContain("nearest");
     }
 
-    /** The release of Camel decides which class refuses the property, so the advice is in the log or in the exception. */
+    /**
+     * The release of Camel decides which class refuses the property, so the advice is in the log or in the exception.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"camel.cluster.redlock.", "camel.component.redlock."})
     @Tag("after-camel-4.14")

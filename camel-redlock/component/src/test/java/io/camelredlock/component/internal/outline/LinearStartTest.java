@@ -63,7 +63,9 @@ final class LinearStartTest {
         }
     }
 
-    /** Each consumer reaches all other routes. Allocated bytes stand for the work, because load does not change them. */
+    /**
+     * Each consumer reaches all other routes. Allocated bytes stand for the work, because load does not change them.
+     */
     @Test
     @Tag("slow")
     void theStartAllocatesLittleMoreThanThatOfCamel() throws Exception {

@@ -14,7 +14,10 @@ import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.TryDefinition;
 
-/** Fills routes with random locks, blocks, handlers and calls of {@code direct:0}, {@code direct:1} and so on. Calls may form circles. */
+/**
+ * Fills routes with random locks, blocks, handlers and calls of {@code direct:0}, {@code direct:1} and so on. Calls may
+ * form circles.
+ */
 record RandomRoutes(RouteBuilder builder, Random random, int callable) {
 
     private static final List<Class<? extends Exception>> FAILURES =

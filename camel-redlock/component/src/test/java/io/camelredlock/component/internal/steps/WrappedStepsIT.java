@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Each wrapper recognises its step by a type or a name of Camel's. Without this test, a change there would be silent. */
+/**
+ * Each wrapper recognises its step by a type or a name of Camel's. Without this test, a change there would be silent.
+ */
 @Tag("camel-contract")
 class WrappedStepsIT extends OneLockContext {
 

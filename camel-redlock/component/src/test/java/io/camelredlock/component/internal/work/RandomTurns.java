@@ -15,7 +15,10 @@ import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 
-/** One seeded history of requests, beside a model of the rule that takes no short cut: it searches all waiters after each event. */
+/**
+ * One seeded history of requests, beside a model of the rule that takes no short cut: it searches all waiters after
+ * each event.
+ */
 final class RandomTurns {
 
     private static final int EVENTS = 60;

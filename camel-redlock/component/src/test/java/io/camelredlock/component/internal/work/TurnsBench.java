@@ -13,7 +13,10 @@ import org.apache.camel.impl.engine.DefaultUnitOfWork;
 import org.apache.camel.support.DefaultExchange;
 import org.jspecify.annotations.Nullable;
 
-/** The turns under one lock, with exchanges that a test moves by hand, a clock that it sets, and a lease that never ends. */
+/**
+ * The turns under one lock, with exchanges that a test moves by hand, a clock that it sets, and a lease that never
+ * ends.
+ */
 final class TurnsBench {
 
     final AtomicLong nanos = new AtomicLong();

@@ -16,8 +16,8 @@ import org.apache.camel.ProducerTemplate;
 import org.apache.camel.component.micrometer.eventnotifier.MicrometerExchangeEventNotifier;
 
 /**
- * Plays the cases of the twin test. An order of one or three parts comes in, and the route writes a receipt and a row for
- * each part. The first attempt may fail, and the second succeeds.
+ * Plays the cases of the twin test. An order of one or three parts comes in, and the route writes a receipt and a row
+ * for each part. The first attempt may fail, and the second succeeds.
  *
  * <p>Equal twins prove nothing if the case did not take place. So the plain twin must leave the rows that its ending
  * implies, and the other must have held its lock, have waited if it should, and hold nothing at the end.

@@ -84,7 +84,9 @@ public record TwinCase(String caller, Feature feature, Ending ending, Shape shap
         return String.join("_", parts());
     }
 
-    /** The body of the exchange that waits. Where it can, a split waits in its middle, when it has taken a lock already. */
+    /**
+     * The body of the exchange that waits. Where it can, a split waits in its middle, when it has taken a lock already.
+     */
     String waitingBody() {
         if (shape != Shape.IN_SPLIT) {
             return order();

@@ -31,9 +31,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adopts a lease that another process handed over (S-O) by swapping the giver's tokens for a new one. It needs a quorum of the
- * nodes that counted for the giver. They have kept the keys throughout, so nobody held the lock in between. Confined to the serial
- * executor of the caller.
+ * Adopts a lease that another process handed over (S-O) by swapping the giver's tokens for a new one. It needs a quorum
+ * of the nodes that counted for the giver. They have kept the keys throughout, so nobody held the lock in between.
+ * Confined to the serial executor of the caller.
  */
 final class AdoptRound implements Round.Handler {
 
@@ -72,7 +72,10 @@ final class AdoptRound implements Round.Handler {
         }
     }
 
-    /** Returns the lease or fails with the reason. Returns empty after a possible tie, unless there were too many {@code ties}. */
+    /**
+     * Returns the lease or fails with the reason. Returns empty after a possible tie, unless there were too many {@code
+     * ties}.
+     */
     CompletableFuture<Optional<HeldLease>> run(int ties, boolean mayRetry) {
         List<Long> proposals = trust.proposeFences(request);
         IntFunction<@Nullable Command> adopt =

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param quorum the quorum that it needed
  * @param elapsedNanos how long it took
  * @param pending describes the takeover wait that the caller had no time for, or null
- * @param avoided if the attempt gave up its grants because another one may need no takeover wait (S-A7), describes that wait; else null
+ * @param avoided if the attempt gave up its grants because another one may need no takeover wait (S-A7), describes that
+ *     wait; else null
  */
 public record AttemptResult(
         @Nullable HeldLease lease,
@@ -54,7 +55,10 @@ public record AttemptResult(
         return avoided == null && (!isAnswered() || quorum.isReachedBy(votes.granted()));
     }
 
-    /** Whether the nodes named no common holder. Contenders may then have split the votes, so that none of them got the lock. */
+    /**
+     * Whether the nodes named no common holder. Contenders may then have split the votes, so that none of them got the
+     * lock.
+     */
     boolean isSplit() {
         return pending == null && !isInconclusive() && holder() == null;
     }

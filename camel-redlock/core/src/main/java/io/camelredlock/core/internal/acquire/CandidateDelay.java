@@ -6,8 +6,9 @@ import io.camelredlock.core.internal.takeover.TakeoverRule;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets the other candidates go first when a leader's keys expire, if this member would have a takeover wait (S-A9). A member that
- * returns from an outage would otherwise win the keys, and sit out its wait beside a follower that could lead at once.
+ * Lets the other candidates go first when a leader's keys expire, if this member would have a takeover wait (S-A9). A
+ * member that returns from an outage would otherwise win the keys, and sit out its wait beside a follower that could
+ * lead at once.
  */
 public final class CandidateDelay {
 

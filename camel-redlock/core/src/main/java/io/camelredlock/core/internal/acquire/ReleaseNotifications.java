@@ -57,7 +57,10 @@ public final class ReleaseNotifications implements NodeListener {
         confirm(resource); // last, so that the subscriber gets the confirmation
     }
 
-    /** Like {@link #add}, but uses the subscription of other subscribers as it is. The subscriber then gets no confirmation. */
+    /**
+     * Like {@link #add}, but uses the subscription of other subscribers as it is. The subscriber then gets no
+     * confirmation.
+     */
     void share(Resource resource, Subscriber subscriber) {
         if (subscribers
                         .merge(resource, List.of(subscriber), ReleaseNotifications::joined)

@@ -33,7 +33,9 @@ public final class InlineSerialExecutor {
         this.whenFailed = whenFailed;
     }
 
-    /** Runs the task now, or, if a task is running, right after those before it. Tasks must be short and never block. */
+    /**
+     * Runs the task now, or, if a task is running, right after those before it. Tasks must be short and never block.
+     */
     public void run(Runnable task) {
         // Most votes find the executor idle. The queue would cost an engine with many leases a twentieth more CPU.
         if (tasks.isEmpty() && waiting.compareAndSet(0, 1)) {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A strict majority of the configured nodes, reachable or not. While the list of nodes changes, it is a majority of each
- * list (S-N3), so it overlaps the quorum of a member that knows only one list. Immutable.
+ * A strict majority of the configured nodes, reachable or not. While the list of nodes changes, it is a majority of
+ * each list (S-N3), so it overlaps the quorum of a member that knows only one list. Immutable.
  */
 public final class Quorum {
 

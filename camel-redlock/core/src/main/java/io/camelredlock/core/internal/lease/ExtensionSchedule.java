@@ -91,8 +91,8 @@ final class ExtensionSchedule {
     }
 
     /**
-     * The ttl for the engine's own rounds. An automatic extension asks for at least the requested ttl, within {@code maxHold}. Any
-     * other round asks for the time that is left, so that healing does not prolong the lease.
+     * The ttl for the engine's own rounds. An automatic extension asks for at least the requested ttl, within {@code
+     * maxHold}. Any other round asks for the time that is left, so that healing does not prolong the lease.
      */
     Duration ttl() {
         Duration left = lease.leftOnNodes();
@@ -107,7 +107,10 @@ final class ExtensionSchedule {
         return Duration.ofNanos(Math.min(Math.max(ttl, left.toNanos()), allowed));
     }
 
-    /** Warns when a fifth of {@code maxHold} is left, or at the first extension that {@code maxHold} shortens if that is sooner. */
+    /**
+     * Warns when a fifth of {@code maxHold} is left, or at the first extension that {@code maxHold} shortens if that is
+     * sooner.
+     */
     private void warnBeforeMaxHold(long leftNanos) {
         LeaseRequest request = lease.request();
         if (!hasWarned

@@ -55,7 +55,9 @@ public record HandoverTicket(List<Held> resources, long ttlMillis, List<Share> n
             tokens = List.copyOf(tokens);
         }
 
-        /** Whether the node still has the data set that got the keys. A classic giver or adopter does not check that. */
+        /**
+         * Whether the node still has the data set that got the keys. A classic giver or adopter does not check that.
+         */
         public boolean isKeptIn(Incarnation shown) {
             boolean isClassic =
                     (isFull && incarnation.equals(Incarnation.UNKNOWN)) || shown.equals(Incarnation.UNKNOWN);

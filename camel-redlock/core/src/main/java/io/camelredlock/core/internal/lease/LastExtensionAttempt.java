@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's latest try to extend a lease. When the lease expires, this tells an operator whether the JVM or Redis was late: a
- * running engine tries again and again, and a paused one leaves a gap. Immutable.
+ * The engine's latest try to extend a lease. When the lease expires, this tells an operator whether the JVM or Redis
+ * was late: a running engine tries again and again, and a paused one leaves a gap. Immutable.
  *
  * @param beganNanos when the try began
  * @param gapNanos how long after the try before, or after the grant, it began

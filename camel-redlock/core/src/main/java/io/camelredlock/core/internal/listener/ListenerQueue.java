@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls listeners in order on the callback executor. If that has no thread, the queue retries until it has one: a holder that
- * never hears of a loss would work for ever. Thread-safe.
+ * Calls listeners in order on the callback executor. If that has no thread, the queue retries until it has one: a
+ * holder that never hears of a loss would work for ever. Thread-safe.
  */
 public final class ListenerQueue {
 

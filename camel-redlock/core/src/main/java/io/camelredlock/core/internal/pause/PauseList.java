@@ -55,7 +55,9 @@ public final class PauseList {
         return PauseLine.of(nextVersion(name, now), false, new Pause(name, reason, by, since, until));
     }
 
-    /** Returns the line that resumes the name. A pause that is over keeps its end, or further ticks would be skipped. */
+    /**
+     * Returns the line that resumes the name. A pause that is over keeps its end, or further ticks would be skipped.
+     */
     public PauseLine toResume(String name, Instant now) {
         Pause none = new Pause(name, "", "", Instant.EPOCH, Optional.empty());
         return PauseLine.of(

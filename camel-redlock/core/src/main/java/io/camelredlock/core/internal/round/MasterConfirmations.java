@@ -57,7 +57,9 @@ public final class MasterConfirmations {
         this.time = time;
     }
 
-    /** The confirmation that comes with a vote on a leadership. Locks have none, because they end with the fail-over. */
+    /**
+     * The confirmation that comes with a vote on a leadership. Locks have none, because they end with the fail-over.
+     */
     public Optional<Confirmation> of(LeaseRequest request, @Nullable Vote vote) {
         Optional<Confirmation> check =
                 vote == null ? Optional.empty() : of(vote.answer().evidence());
@@ -142,7 +144,10 @@ public final class MasterConfirmations {
         return Math.max(0, end.orElse(nowNanos) - nowNanos);
     }
 
-    /** Whether the member that both votes name may have lost the key in between, and taken it again. A fail-over alone keeps the key. */
+    /**
+     * Whether the member that both votes name may have lost the key in between, and taken it again. A fail-over alone
+     * keeps the key.
+     */
     public boolean mayBeNewTerm(LeaseRequest request, Votes earlier, Votes later) {
         Vote before = earlier.of(NODE);
         Vote held = later.of(NODE);

@@ -30,7 +30,9 @@ public final class MasterTrustLimit {
                 new LeaseValidity(options.shortestMaxTtl(), ClockDriftMargins.drift(options, options.shortestMaxTtl()));
     }
 
-    /** Returns the deadline, or the earlier time until which a quorum of the counted servers can be trusted as masters. */
+    /**
+     * Returns the deadline, or the earlier time until which a quorum of the counted servers can be trusted as masters.
+     */
     public long limit(long deadline, Votes votes, BitSet counted) {
         long[] shortBy = new long[counted.length()];
         boolean isLimited = false;

@@ -21,7 +21,9 @@ final class ClockOffsets {
         return sample.nodeMillis() * 1_000_000 - sample.receivedNanos();
     }
 
-    /** How far the node's clock must at least have moved against ours between the samples; negative if it moved back. */
+    /**
+     * How far the node's clock must at least have moved against ours between the samples; negative if it moved back.
+     */
     static long leastStepNanos(ClockSample before, ClockSample after) {
         long forward = leastAheadNanos(after) - mostAheadNanos(before);
         long backward = leastAheadNanos(before) - mostAheadNanos(after);

@@ -4,8 +4,8 @@ package io.camelredlock.core.internal.takeover;
 import io.camelredlock.core.internal.time.LeaseValidity;
 
 /**
- * The server that a node's present server replaced. It may still be writable, so other clients may still get its votes (S-D3, S-M9).
- * Not thread-safe.
+ * The server that a node's present server replaced. It may still be writable, so other clients may still get its votes
+ * (S-D3, S-M9). Not thread-safe.
  */
 final class ReplacedServer {
 

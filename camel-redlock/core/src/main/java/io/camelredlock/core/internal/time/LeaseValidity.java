@@ -23,7 +23,9 @@ public record LeaseValidity(Duration ttl, Duration drift) {
         }
     }
 
-    /** {@code driftFactor × longest + 2 ms}: nodes expire keys with a resolution of a millisecond, on a cached clock. */
+    /**
+     * {@code driftFactor × longest + 2 ms}: nodes expire keys with a resolution of a millisecond, on a cached clock.
+     */
     public static Duration drift(Duration longest, double driftFactor) {
         double nanos = Math.ceil(longest.toMillis() * driftFactor * 1_000_000);
         return Duration.ofNanos((long) nanos).plus(EXPIRY_RESOLUTION);

@@ -42,7 +42,9 @@ public final class Timers {
         }
     }
 
-    /** Shortens the delay to end on a multiple of {@code grid}, so that commands that are due together share a batch. */
+    /**
+     * Shortens the delay to end on a multiple of {@code grid}, so that commands that are due together share a batch.
+     */
     public long aligned(long delay, long grid) {
         long early = delay - Math.floorMod(nowNotAhead() + delay, grid);
         return early > 0 ? early : delay;

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A cancelled caller keeps its place in line until its attempt ends, and that costs no later caller the lock (S-A6). */
+/**
+ * A cancelled caller keeps its place in line until its attempt ends, and that costs no later caller the lock (S-A6).
+ */
 class CancelledAttemptTest {
 
     private static final Resource ORDERS = Resource.lock("orders");

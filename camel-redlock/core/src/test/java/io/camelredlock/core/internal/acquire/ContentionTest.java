@@ -73,7 +73,10 @@ class ContentionTest {
         assertThat(all).allMatch(lease -> lease.getNow(Optional.empty()).isPresent());
     }
 
-    /** Each attempt gets the third node. If it notified the waiters when it gives that back, the caller would use up its retries. */
+    /**
+     * Each attempt gets the third node. If it notified the waiters when it gives that back, the caller would use up its
+     * retries.
+     */
     @Test
     void aWaiterDoesNotWakeItselfWhileItsMemberHoldsABareQuorum() {
         Resource orders = Resource.lock("orders");

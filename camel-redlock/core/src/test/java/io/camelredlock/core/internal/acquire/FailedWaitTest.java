@@ -18,7 +18,9 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The last round of a takeover wait gets no reply, and the random source throws once. The keys must not stay blocked. */
+/**
+ * The last round of a takeover wait gets no reply, and the random source throws once. The keys must not stay blocked.
+ */
 class FailedWaitTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);

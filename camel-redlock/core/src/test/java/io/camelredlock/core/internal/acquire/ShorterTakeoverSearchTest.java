@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A minority of nodes that has lost its data costs no takeover wait, whoever has the other nodes for a moment (S-A7). */
+/**
+ * A minority of nodes that has lost its data costs no takeover wait, whoever has the other nodes for a moment (S-A7).
+ */
 class ShorterTakeoverSearchTest {
 
     private static final Resource ORDERS = Resource.lock("orders");

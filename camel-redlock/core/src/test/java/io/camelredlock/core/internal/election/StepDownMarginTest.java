@@ -21,7 +21,10 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The leader's process pauses beyond the step-down margin, and the answer to an extension is the first thing that it handles then. */
+/**
+ * The leader's process pauses beyond the step-down margin, and the answer to an extension is the first thing that it
+ * handles then.
+ */
 class StepDownMarginTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

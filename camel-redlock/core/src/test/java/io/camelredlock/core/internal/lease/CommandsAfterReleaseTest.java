@@ -62,7 +62,10 @@ class CommandsAfterReleaseTest {
             redlock = new Redlock(nodes, options, environment);
         }
 
-        /** Lets a node lose the keys and be healed. At the chosen clock reading, another thread ends the lease and replies arrive. */
+        /**
+         * Lets a node lose the keys and be healed. At the chosen clock reading, another thread ends the lease and
+         * replies arrive.
+         */
         void play(int reading, Consumer<Lease> before, Consumer<Lease> during) {
             Lease lease = cluster.await(
                             redlock.acquireAsync(redlock.request("orders").autoExtend(true)))

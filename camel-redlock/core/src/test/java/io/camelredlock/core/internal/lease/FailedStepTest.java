@@ -66,7 +66,9 @@ class FailedStepTest {
         return lease;
     }
 
-    /** Makes the call and lets time pass, while the chosen clock reading throws. Returns null if the call itself threw. */
+    /**
+     * Makes the call and lets time pass, while the chosen clock reading throws. Returns null if the call itself threw.
+     */
     private @Nullable CompletionStage<?> during(int reading, Supplier<CompletionStage<?>> call) {
         readingsLeft = reading;
         @Nullable CompletionStage<?> told = null;

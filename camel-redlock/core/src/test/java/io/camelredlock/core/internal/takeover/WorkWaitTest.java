@@ -12,7 +12,10 @@ import io.camelredlock.core.model.ModelCluster.Member;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The hashes of work expire after hours. That gives no second worker, and costs no wait unless a clock steps as far (S-W6). */
+/**
+ * The hashes of work expire after hours. That gives no second worker, and costs no wait unless a clock steps as far
+ * (S-W6).
+ */
 class WorkWaitTest {
 
     private static final Duration NO_WAIT = ms(2);

@@ -51,7 +51,10 @@ class DoubleFaultTest {
         });
     }
 
-    /** Node 1 loses its data after its grant. Node 0 grants first and node 2 last, so they become clean at different times. */
+    /**
+     * Node 1 loses its data after its grant. Node 0 grants first and node 2 last, so they become clean at different
+     * times.
+     */
     @Test
     void shortenedWaitCountsNoUncleanNode() {
         atEveryTtl(scene -> {

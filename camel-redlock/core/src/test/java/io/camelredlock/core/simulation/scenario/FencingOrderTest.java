@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Fencing tokens are in order whatever the wall clocks of the processes show (S-F1 to S-F6). {@code -Dfencing.acquisitions} is the
- * number of grants in each case.
+ * Fencing tokens are in order whatever the wall clocks of the processes show (S-F1 to S-F6). {@code
+ * -Dfencing.acquisitions} is the number of grants in each case.
  */
 @ExtendWith(MutedLog.class)
 @Tag("slow")

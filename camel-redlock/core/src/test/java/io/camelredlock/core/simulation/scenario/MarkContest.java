@@ -22,8 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /**
- * One random schedule of marks. Three processes work on the same keys and ticks, in the order that {@link Marks} prescribes.
- * They crash and pause, their connections fail, and the nodes lose data. A {@link MarkReferee} watches.
+ * One random schedule of marks. Three processes work on the same keys and ticks, in the order that {@link Marks}
+ * prescribes. They crash and pause, their connections fail, and the nodes lose data. A {@link MarkReferee} watches.
  */
 final class MarkContest {
 

@@ -19,7 +19,10 @@ final class MarkReferee {
     static final String NAME = "work";
     private static final long NONE = -1;
 
-    /** A read that has begun, with what had been finished, what a majority had, and how often nodes had lost data by then. */
+    /**
+     * A read that has begun, with what had been finished, what a majority had, and how often nodes had lost data by
+     * then.
+     */
     record Reading(String key, long finished, long onMajority, int losses) {}
 
     private record Copy(ModelServer server, String key) {}

@@ -27,8 +27,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /**
- * Three members contend for a lock while a rolling restart changes their node list, and links and processes fail. The model
- * has no fingerprints, so only the quorums prevent two holders.
+ * Three members contend for a lock while a rolling restart changes their node list, and links and processes fail. The
+ * model has no fingerprints, so only the quorums prevent two holders.
  */
 public final class RollingChange {
 

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The nodes of a running deployment are changed (S-N3). {@code -Drolling.schedules=N} for more schedules of each change. */
+/**
+ * The nodes of a running deployment are changed (S-N3). {@code -Drolling.schedules=N} for more schedules of each
+ * change.
+ */
 @ExtendWith(MutedLog.class)
 @Tag("slow")
 class RollingChangeTest {

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Three nodes, a holder and a waiter. Both members have the same ttl, default options otherwise, and have run for a while. */
+/**
+ * Three nodes, a holder and a waiter. Both members have the same ttl, default options otherwise, and have run for a
+ * while.
+ */
 final class TakeoverScene {
 
     private static final Duration LONGEST = Duration.ofSeconds(90);

@@ -23,11 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A test double of the consumer that camel-master has since CAMEL-24626. It stands before the jar of 4.18.0 on the class path,
- * and has the names of the class and of the fields that the library reads.
+ * A test double of the consumer that camel-master has since CAMEL-24626. It stands before the jar of 4.18.0 on the
+ * class path, and has the names of the class and of the fields that the library reads.
  *
- * <p>It connects its delegate outside its lock, and shows it only afterwards. So neither a loss nor a stop waits for a login. A
- * login that ends too late shuts down its consumer, and with it the endpoint and the steps of the route.
+ * <p>It connects its delegate outside its lock, and shows it only afterwards. So neither a loss nor a stop waits for a
+ * login. A login that ends too late shuts down its consumer, and with it the endpoint and the steps of the route.
  */
 public class MasterConsumer extends DefaultConsumer {
 

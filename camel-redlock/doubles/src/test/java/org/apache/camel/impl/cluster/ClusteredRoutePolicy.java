@@ -21,10 +21,11 @@ import org.apache.camel.support.cluster.ClusterServiceSelectors;
 import org.apache.camel.util.function.ThrowingFunction;
 
 /**
- * A test double of the policy that Camel has since CAMEL-25062. It stands before the jar of 4.22 on the class path, and has the
- * names of the class and of the fields that the library reads.
+ * A test double of the policy that Camel has since CAMEL-25062. It stands before the jar of 4.22 on the class path, and
+ * has the names of the class and of the fields that the library reads.
  *
- * <p>Its listener returns at once. One thread of the policy then reads the view, and starts or stops the routes in turn.
+ * <p>Its listener returns at once. One thread of the policy then reads the view, and starts or stops the routes in
+ * turn.
  */
 public final class ClusteredRoutePolicy extends RoutePolicySupport {
 

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A socket for Jedis and TLS on a non-blocking channel. Its reader can sleep until input arrives or another thread wakes it, and so
- * notices a hang-up at once. Writes time out like reads, and any thread can close the socket.
+ * A socket for Jedis and TLS on a non-blocking channel. Its reader can sleep until input arrives or another thread
+ * wakes it, and so notices a hang-up at once. Writes time out like reads, and any thread can close the socket.
  *
  * <p>One thread reads or sleeps, one writes; they may be the same.
  */

@@ -14,8 +14,8 @@ import redis.clients.jedis.RedisCredentialsProvider;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * The current credentials of an engine. Only this class calls the user's provider, on a thread of its own, so a slow or failing
- * provider delays no lock. Safe for use by several threads.
+ * The current credentials of an engine. Only this class calls the user's provider, on a thread of its own, so a slow or
+ * failing provider delays no lock. Safe for use by several threads.
  */
 public final class CredentialsSource {
 

@@ -26,7 +26,10 @@ public final class InfoReply {
         return new InfoReply(text + new String(reply, UTF_8) + "\n");
     }
 
-    /** The value of a field, or {@code otherwise} if it is absent or blank. Searches in place, because a batch may read fields. */
+    /**
+     * The value of a field, or {@code otherwise} if it is absent or blank. Searches in place, because a batch may read
+     * fields.
+     */
     public String field(String name, String otherwise) {
         for (int at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + 1)) {
             int colon = at + name.length();

@@ -30,8 +30,8 @@ public record NodeAddress(String host, int port, boolean tls, List<String> certi
     }
 
     /**
-     * Reads {@code host:port}, {@code redis://host:port} or {@code rediss://host:port}; in a URI the port may be left out, and is
-     * then 6379.
+     * Reads {@code host:port}, {@code redis://host:port} or {@code rediss://host:port}; in a URI the port may be left
+     * out, and is then 6379.
      *
      * @throws IllegalArgumentException for anything else; the message names the option
      */
@@ -80,8 +80,9 @@ public record NodeAddress(String host, int port, boolean tls, List<String> certi
     }
 
     /**
-     * This address as the Sentinels or cluster nodes at the configured addresses announced it. Services often announce IP addresses
-     * although their certificate has only the name that the user configured, so TLS accepts those names too.
+     * This address as the Sentinels or cluster nodes at the configured addresses announced it. Services often announce
+     * IP addresses although their certificate has only the name that the user configured, so TLS accepts those names
+     * too.
      */
     public NodeAddress announcedVia(List<NodeAddress> configured) {
         if (configured.contains(this)) {

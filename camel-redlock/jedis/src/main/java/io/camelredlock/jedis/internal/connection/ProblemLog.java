@@ -11,7 +11,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs when a problem begins and ends, and bounds the lines that a flapping node causes. Safe for use by several threads. */
+/**
+ * Logs when a problem begins and ends, and bounds the lines that a flapping node causes. Safe for use by several
+ * threads.
+ */
 public final class ProblemLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProblemLog.class);
@@ -44,7 +47,10 @@ public final class ProblemLog {
         }
     }
 
-    /** Counts a problem that has come back, and returns whether to log it at once. One that comes back all the time is not. */
+    /**
+     * Counts a problem that has come back, and returns whether to log it at once. One that comes back all the time is
+     * not.
+     */
     private boolean admitRecurrence(long nowNanos) {
         recurrences.removeIf(nanos -> nowNanos - nanos >= QUIET_NANOS);
         return recurrences.size() < MOST_RECURRENCES && recurrences.add(nowNanos);

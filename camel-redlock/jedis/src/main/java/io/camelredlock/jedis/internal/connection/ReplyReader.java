@@ -13,8 +13,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
 /**
- * Reads one reply in RESP2 or RESP3, within limits of size and depth. Jedis' own reader allocates whatever length a server
- * announces and follows any nesting, so one broken server could exhaust the heap or the stack of the application.
+ * Reads one reply in RESP2 or RESP3, within limits of size and depth. Jedis' own reader allocates whatever length a
+ * server announces and follows any nesting, so one broken server could exhaust the heap or the stack of the
+ * application.
  */
 final class ReplyReader {
 
@@ -34,8 +35,8 @@ final class ReplyReader {
     }
 
     /**
-     * Returns a string as bytes, an integer as a {@code Long}, an error as a {@link JedisDataException}, and an array or
-     * the keys and values of a map as a list.
+     * Returns a string as bytes, an integer as a {@code Long}, an error as a {@link JedisDataException}, and an array
+     * or the keys and values of a map as a list.
      *
      * @throws JedisConnectionException if the input is no reply or exceeds a limit; the connection is then useless
      */

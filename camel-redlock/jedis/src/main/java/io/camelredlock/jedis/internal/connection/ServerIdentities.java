@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Records which server each node of an engine reached. A server with two addresses votes only for the node that is listed first
- * (S-N2). Safe for use by several threads.
+ * Records which server each node of an engine reached. A server with two addresses votes only for the node that is
+ * listed first (S-N2). Safe for use by several threads.
  */
 public final class ServerIdentities {
 

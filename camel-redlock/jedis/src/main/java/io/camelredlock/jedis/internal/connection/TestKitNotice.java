@@ -4,8 +4,8 @@ package io.camelredlock.jedis.internal.connection;
 import io.camelredlock.jedis.JedisOptions;
 
 /**
- * Tells the test kit, if it is on the class path, which keys a new engine will use. The kit can then mark its own fresh servers as
- * empty for that key prefix and database, so that a test does not wait for its first lock. Stateless.
+ * Tells the test kit, if it is on the class path, which keys a new engine will use. The kit can then mark its own fresh
+ * servers as empty for that key prefix and database, so that a test does not wait for its first lock. Stateless.
  */
 public final class TestKitNotice {
 

@@ -8,8 +8,8 @@ import org.slf4j.LoggerFactory;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Tells of a placeholder that nobody has replaced in an option. It changes no value, because running members may work with that
- * very text. Stateless.
+ * Tells of a placeholder that nobody has replaced in an option. It changes no value, because running members may work
+ * with that very text. Stateless.
  */
 public final class UnresolvedPlaceholders {
 

@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for the three sections of INFO that a check needs, with one command where that works. Redis 6 takes only one section, so it gets
- * a plain INFO. A server whose reply lacks a section is asked for each from then on. Used by one thread at a time.
+ * Asks for the three sections of INFO that a check needs, with one command where that works. Redis 6 takes only one
+ * section, so it gets a plain INFO. A server whose reply lacks a section is asked for each from then on. Used by one
+ * thread at a time.
  */
 final class InfoSections {
 

@@ -108,7 +108,9 @@ final class NewMasterCheck {
         return state == State.ACCEPTED;
     }
 
-    /** Whether the address has led to another server and returned to this one, and the marker key does not say so yet. */
+    /**
+     * Whether the address has led to another server and returned to this one, and the marker key does not say so yet.
+     */
     boolean isReturn() {
         return state == State.RETURNED;
     }

@@ -2,9 +2,10 @@
 package io.camelredlock.jedis.internal.node;
 
 /**
- * Limits the number of commands in one write, and of writes in flight. The last command of a batch waits for the others, and the longer it waits, the less its
- * answer reveals about the node's clock. The limit grows while the node executes a batch in a small part of the allowed time. The
- * round trip does not count, because smaller batches do not shorten it. Confined to the node's thread.
+ * Limits the number of commands in one write, and of writes in flight. The last command of a batch waits for the
+ * others, and the longer it waits, the less its answer reveals about the node's clock. The limit grows while the node
+ * executes a batch in a small part of the allowed time. The round trip does not count, because smaller batches do not
+ * shorten it. Confined to the node's thread.
  */
 final class BatchSize {
 
@@ -50,8 +51,9 @@ final class BatchSize {
     }
 
     /**
-     * How many writes may await their replies. On a fast link, a second write lets the server work while the client prepares the next,
-     * but halves the batches. That pays only for a single node: with several, the other nodes keep the client busy.
+     * How many writes may await their replies. On a fast link, a second write lets the server work while the client
+     * prepares the next, but halves the batches. That pays only for a single node: with several, the other nodes keep
+     * the client busy.
      */
     int mostInFlight(boolean isOnlyNode) {
         long forTheLink = quickestNanos == Long.MAX_VALUE ? 0 : quickestNanos / WRITE_NANOS;

@@ -8,8 +8,8 @@ import org.crac.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notifies an engine of CRaC checkpoints, which no lease survives. It doubles as the engine's {@code whenClosed} to stay
- * reachable, because CRaC holds only weak references.
+ * Notifies an engine of CRaC checkpoints, which no lease survives. It doubles as the engine's {@code whenClosed} to
+ * stay reachable, because CRaC holds only weak references.
  */
 public final class CracCheckpointListener implements Runnable {
 

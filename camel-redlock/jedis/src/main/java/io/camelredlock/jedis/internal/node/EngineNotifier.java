@@ -54,7 +54,10 @@ public final class EngineNotifier {
         notifyListener(engine -> engine.observed(node(), evidence));
     }
 
-    /** Passes on a message from the channel of a resource; see {@code release.lua}. An unknown message counts as a release. */
+    /**
+     * Passes on a message from the channel of a resource; see {@code release.lua}. An unknown message counts as a
+     * release.
+     */
     synchronized void published(Resource resource, String message) {
         if (!message.equals("counting")) {
             notifyListener(engine -> dispatch(engine, resource, MESSAGE.matcher(message)));

@@ -59,8 +59,9 @@ public final class Handshake {
     }
 
     /**
-     * Loads the scripts; a server that refuses gets their text with the first call. This is a separate step because the first write
-     * must be small: otherwise the client misses the error of a server that closes unauthenticated connections.
+     * Loads the scripts; a server that refuses gets their text with the first call. This is a separate step because the
+     * first write must be small: otherwise the client misses the error of a server that closes unauthenticated
+     * connections.
      */
     public void loadScripts(NodeConnection connection) {
         if (options.proxy()) {

@@ -16,9 +16,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells operators what is wrong with a node, and tracks whether its server grants locks. After a refusal only a grant proves recovery,
- * because a server that is out of memory still answers releases. The node's thread therefore acquires and releases a trial lock.
- * Confined to that thread, except for {@link #refusal}, {@link #evictions} and the methods that only log.
+ * Tells operators what is wrong with a node, and tracks whether its server grants locks. After a refusal only a grant
+ * proves recovery, because a server that is out of memory still answers releases. The node's thread therefore acquires
+ * and releases a trial lock. Confined to that thread, except for {@link #refusal}, {@link #evictions} and the methods
+ * that only log.
  */
 final class NodeHealth {
 
@@ -107,7 +108,10 @@ final class NodeHealth {
         return isTrialRequested || (refusal != null && nowNanos - triedNanos >= settings.checkPeriodNanos() / 2);
     }
 
-    /** Passes a grant and its release to {@code exchange}, which sends them together and reports their answers to this object. */
+    /**
+     * Passes a grant and its release to {@code exchange}, which sends them together and reports their answers to this
+     * object.
+     */
     void runTrial(Consumer<List<Call>> exchange) {
         isTrialRequested = false;
         triedNanos = now();

@@ -33,7 +33,10 @@ final class PendingReleases {
         pending.addLast(new Pending(release, nowNanos + release.ttlMillis() * 1_000_000));
     }
 
-    /** Sends all releases, in batches. Their callers already have their answers. Those that the server refuses stay for the next time. */
+    /**
+     * Sends all releases, in batches. Their callers already have their answers. Those that the server refuses stay for
+     * the next time.
+     */
     void deliver(long nowNanos, Consumer<List<Call>> send) {
         List<Pending> refused = new ArrayList<>();
         List<Pending> next = take(BatchSize.LARGEST, nowNanos);

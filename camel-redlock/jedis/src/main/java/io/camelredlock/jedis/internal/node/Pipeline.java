@@ -27,14 +27,15 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * The calls that are in flight on one connection. Each write is a batch whose commands share script calls, and several writes may
- * await their replies. Used by one thread at a time.
+ * The calls that are in flight on one connection. Each write is a batch whose commands share script calls, and several
+ * writes may await their replies. Used by one thread at a time.
  *
- * <p>An answer that carries evidence waits for the INFO that follows the scripts of its write (S-T2). Only INFO shows that the node was
- * a replica for a moment and got other data: the connection survives that, and neither ROLE nor CLIENT TRACKING reveals it.
+ * <p>An answer that carries evidence waits for the INFO that follows the scripts of its write (S-T2). Only INFO shows
+ * that the node was a replica for a moment and got other data: the connection survives that, and neither ROLE nor
+ * CLIENT TRACKING reveals it.
  *
- * <p>The server may reject a script call without running it: it has forgotten the script, or one key is outside the user's ACL. The
- * pipeline then takes no new calls until it has read all replies and sent the rejected commands again.
+ * <p>The server may reject a script call without running it: it has forgotten the script, or one key is outside the
+ * user's ACL. The pipeline then takes no new calls until it has read all replies and sent the rejected commands again.
  */
 public final class Pipeline {
 

@@ -8,11 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
- * Times the replies of one node, and decides when to replace a slow connection: after a long silence or several late replies in a
- * row. If the new connection is just as slow, the server is the cause, and the next one gets twice the time.
+ * Times the replies of one node, and decides when to replace a slow connection: after a long silence or several late
+ * replies in a row. If the new connection is just as slow, the server is the cause, and the next one gets twice the
+ * time.
  *
- * <p>Only the time counts that the node's thread spends waiting, in short steps. A pause of this process uses up one step, so it
- * makes no reply late. Confined to the node's thread, except for {@link #silentNanos}.
+ * <p>Only the time counts that the node's thread spends waiting, in short steps. A pause of this process uses up one
+ * step, so it makes no reply late. Confined to the node's thread, except for {@link #silentNanos}.
  */
 final class ReplyTimer {
 
@@ -40,7 +41,9 @@ final class ReplyTimer {
     private int timedPosition;
     private long timedNanos;
 
-    /** {@code voteNanos}: how long one vote may take. {@code longestSilenceNanos}: a limit for every wait for one reply. */
+    /**
+     * {@code voteNanos}: how long one vote may take. {@code longestSilenceNanos}: a limit for every wait for one reply.
+     */
     ReplyTimer(Ticker ticker, long voteNanos, long longestSilenceNanos) {
         this.ticker = ticker;
         this.voteNanos = voteNanos;
@@ -60,7 +63,9 @@ final class ReplyTimer {
         }
     }
 
-    /** Records the reply to the oldest write. Returns how long the node waited for it, or 0 if that write was not timed. */
+    /**
+     * Records the reply to the oldest write. Returns how long the node waited for it, or 0 if that write was not timed.
+     */
     long stop() {
         lastReplyNanos = ticker.nanosNotAhead();
         silentNanos = 0;

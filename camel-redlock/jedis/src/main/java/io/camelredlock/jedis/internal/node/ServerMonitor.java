@@ -97,7 +97,10 @@ final class ServerMonitor {
         admit(found);
     }
 
-    /** Sends {@code AUTH} if the credentials have changed. If the server refuses them, the connection keeps its user for now. */
+    /**
+     * Sends {@code AUTH} if the credentials have changed. If the server refuses them, the connection keeps its user for
+     * now.
+     */
     void renewCredentials() {
         long now = timer.lastReplyNanos();
         if (now - authenticatedNanos >= parts.settings().checkPeriodNanos()) {

@@ -17,12 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Lets the only node of {@code nodes} and the only node of {@code previousNodes} use the same keys of one server, as they do while
- * members change from its address to its Sentinels. The server then executes every command twice. Only a release and an adoption
- * would fail the second time.
+ * Lets the only node of {@code nodes} and the only node of {@code previousNodes} use the same keys of one server, as
+ * they do while members change from its address to its Sentinels. The server then executes every command twice. Only a
+ * release and an adoption would fail the second time.
  *
- * <p>Longer lists must not share a server: there a lease outlives the loss of a node, and healing that node would remove the key on
- * which the other one relies.
+ * <p>Longer lists must not share a server: there a lease outlives the loss of a node, and healing that node would
+ * remove the key on which the other one relies.
  */
 public final class SharedServer {
 

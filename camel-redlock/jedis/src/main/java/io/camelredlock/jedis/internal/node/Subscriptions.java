@@ -32,12 +32,15 @@ import redis.clients.jedis.exceptions.JedisException;
 /**
  * Receives release notifications on its own connection and thread, which start with the first subscription.
  *
- * <p>This thread reads, and the node's thread writes, so a full socket never blocks a caller. JedisPubSub does not fit: it
- * allows only one writer, and without a read timeout it never notices a vanished server.
+ * <p>This thread reads, and the node's thread writes, so a full socket never blocks a caller. JedisPubSub does not fit:
+ * it allows only one writer, and without a read timeout it never notices a vanished server.
  */
 final class Subscriptions implements Runnable {
 
-    /** The server and user of the command connection. A subscribed connection cannot send AUTH, so a new user needs a new one. */
+    /**
+     * The server and user of the command connection. A subscribed connection cannot send AUTH, so a new user needs a
+     * new one.
+     */
     record Target(NodeAddress address, String runId, Credentials credentials) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);

@@ -41,7 +41,10 @@ public final class ClusterId {
         return !options.clusterId().equals(of(options.nodes()));
     }
 
-    /** The sorted names of the entries. Clients may discover a Redis Cluster through different nodes, so its addresses are left out. */
+    /**
+     * The sorted names of the entries. Clients may discover a Redis Cluster through different nodes, so its addresses
+     * are left out.
+     */
     public static List<String> names(List<String> nodes) {
         return NodesOptionParser.parse(nodes).stream()
                 .map(uri -> uri.kind() == NodesOptionEntry.Kind.CLUSTER ? "redis-cluster" : uri.name())

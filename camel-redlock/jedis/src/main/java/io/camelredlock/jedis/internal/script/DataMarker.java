@@ -33,8 +33,9 @@ public final class DataMarker {
     private DataMarker() {}
 
     /**
-     * The data set of a server that stores this marker. A backup, a first replica or a freed backlog gives a master a new replication
-     * id but leaves its data alone, so the id in the marker stands unless the server has been a replica.
+     * The data set of a server that stores this marker. A backup, a first replica or a freed backlog gives a master a
+     * new replication id but leaves its data alone, so the id in the marker stands unless the server has been a
+     * replica.
      */
     public static Incarnation of(String runId, NodeInfo replication, String stored) {
         return of(runId, replication.replicationId(), replication.wasNotPromoted(), stored);

@@ -38,7 +38,10 @@ abstract class GrantingScript extends VerbScript {
         super.addArguments(call, arguments);
     }
 
-    /** Whether the fencing numbers of this call stand among the arguments that all commands share, and not among its own. */
+    /**
+     * Whether the fencing numbers of this call stand among the arguments that all commands share, and not among its
+     * own.
+     */
     boolean sharesNumbers(Call call) {
         return false;
     }

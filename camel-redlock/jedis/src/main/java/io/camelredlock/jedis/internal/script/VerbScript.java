@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How one verb runs on Redis: its Lua, its arguments and its reply. {@code batch.lua} describes what all have in common. Immutable. */
+/**
+ * How one verb runs on Redis: its Lua, its arguments and its reply. {@code batch.lua} describes what all have in
+ * common. Immutable.
+ */
 abstract class VerbScript {
 
     /**

@@ -16,8 +16,8 @@ import org.slf4j.LoggerFactory;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * An address may move to another server while the old connection keeps working. This class opens short second connections, which
- * show where the address leads now (S-D2). Safe for use by several threads.
+ * An address may move to another server while the old connection keeps working. This class opens short second
+ * connections, which show where the address leads now (S-D2). Safe for use by several threads.
  */
 final class AddressProbe {
 

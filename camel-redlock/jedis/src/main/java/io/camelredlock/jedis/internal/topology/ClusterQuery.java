@@ -53,7 +53,10 @@ final class ClusterQuery implements WitnessPoller.Query<ClusterView> {
         return lastView;
     }
 
-    /** Leaves out the fifth and sixth field of each line. The rest rarely changes, and parsing it costs far more than this. */
+    /**
+     * Leaves out the fifth and sixth field of each line. The rest rarely changes, and parsing it costs far more than
+     * this.
+     */
     private static String withoutPingTimes(String reply) {
         StringBuilder rest = new StringBuilder(reply.length());
         reply.lines()

@@ -182,8 +182,8 @@ final class ClusterVotes {
     }
 
     /**
-     * Takes each node's addresses from the others, so the member stops asking a node that they have all forgotten. A node of which no
-     * other answers keeps the address at which it was asked.
+     * Takes each node's addresses from the others, so the member stops asking a node that they have all forgotten. A
+     * node of which no other answers keeps the address at which it was asked.
      */
     private static Map<String, Set<NodeAddress>> announced(List<Answer> ownAnswers) {
         Set<String> answering =
@@ -206,7 +206,9 @@ final class ClusterVotes {
         return announced;
     }
 
-    /** Asks each node at one address: the one at which it answers, or else the first announced one that has not failed. */
+    /**
+     * Asks each node at one address: the one at which it answers, or else the first announced one that has not failed.
+     */
     private void chooseAddresses(List<Answer> ownAnswers) {
         Map<NodeAddress, String> ids = new HashMap<>();
         ownAnswers.stream()

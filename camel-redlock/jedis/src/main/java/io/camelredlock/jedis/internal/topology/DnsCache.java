@@ -10,8 +10,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long the JVM remembers the IP address of a name, and what that costs if the name of a node moves. The JVM has no API for this, so the
- * class reads the same settings in the same order. It only reports: no decision of the engine depends on it. Immutable.
+ * How long the JVM remembers the IP address of a name, and what that costs if the name of a node moves. The JVM has no
+ * API for this, so the class reads the same settings in the same order. It only reports: no decision of the engine
+ * depends on it. Immutable.
  *
  * @param seconds negative for ever
  * @param setting the setting in force, for operators
@@ -19,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  */
 record DnsCache(int seconds, String setting, String remedy) {
 
-    /** Code that sets the property after the JVM's first look-up would silence the warning, and leave the cache as it is. */
+    /**
+     * Code that sets the property after the JVM's first look-up would silence the warning, and leave the cache as it
+     * is.
+     */
     static final String NOT_IN_CODE =
             ". Make that setting before the JVM starts, not in code, because the JVM reads it only once";
 
@@ -68,8 +72,8 @@ record DnsCache(int seconds, String setting, String remedy) {
     }
 
     /**
-     * What goes wrong if this name moves; empty if nothing does, or if the user has not said that it may move. The engine adds the text
-     * to the fail-over check.
+     * What goes wrong if this name moves; empty if nothing does, or if the user has not said that it may move. The
+     * engine adds the text to the fail-over check.
      */
     String warning(String host, @Nullable Duration addressLag, RedlockOptions engine) {
         if (addressLag == null

@@ -18,8 +18,8 @@ public record LastMemberTraces(long noteAgeMillis, long maxTtlMillis, long finge
     private static final int FINGERPRINT_LIFE = 3;
 
     /**
-     * The longest time for which no member may have used the server. Members that may not use sorted sets leave only the fingerprint.
-     * It outlives its last use by up to a minute, so only its expiry tells when that was.
+     * The longest time for which no member may have used the server. Members that may not use sorted sets leave only
+     * the fingerprint. It outlives its last use by up to a minute, so only its expiry tells when that was.
      */
     public long idleMillis() {
         if (noteAgeMillis >= 0) {

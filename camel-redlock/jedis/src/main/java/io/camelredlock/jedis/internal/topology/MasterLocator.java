@@ -39,7 +39,10 @@ public interface MasterLocator {
         return "";
     }
 
-    /** Returns the advice that the log and the fail-over check append to {@link #failoverWarning}. The node's remark leaves it out. */
+    /**
+     * Returns the advice that the log and the fail-over check append to {@link #failoverWarning}. The node's remark
+     * leaves it out.
+     */
     default String failoverAdvice() {
         return "";
     }
@@ -81,7 +84,10 @@ public interface MasterLocator {
         /** Brings the next check forward. */
         default void checkSoon() {}
 
-        /** The masters that this member has found behind a plain address (S-D4); empty behind Sentinels and in a cluster. */
+        /**
+         * The masters that this member has found behind a plain address (S-D4); empty behind Sentinels and in a
+         * cluster.
+         */
         default Optional<AddressHistory> history() {
             return Optional.empty();
         }

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The parsed value of {@code nodes} or {@code previousNodes}. The entries have no credentials, so a message may show them. Immutable.
+ * The parsed value of {@code nodes} or {@code previousNodes}. The entries have no credentials, so a message may show
+ * them. Immutable.
  *
  * @param option the name of the option
  * @param entries the servers, Sentinel groups or cluster

@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Parses the options {@code nodes} and {@code previousNodes}. {@code java.net.URI} would refuse what people paste: unencoded passwords,
- * underscores in host names, and lists of hosts.
+ * Parses the options {@code nodes} and {@code previousNodes}. {@code java.net.URI} would refuse what people paste:
+ * unencoded passwords, underscores in host names, and lists of hosts.
  *
- * <p>Commas separate entries, but also the addresses of one Sentinel group or cluster, and a password may contain them. Spring and Camel
- * split lists at every comma, so the parser ignores where the caller's list was split. It cuts the text before each scheme, sets each
- * URL's credentials and database aside, and queues the addresses. Then it groups the addresses into entries. No message repeats text
- * that may be a secret.
+ * <p>Commas separate entries, but also the addresses of one Sentinel group or cluster, and a password may contain them.
+ * Spring and Camel split lists at every comma, so the parser ignores where the caller's list was split. It cuts the
+ * text before each scheme, sets each URL's credentials and database aside, and queues the addresses. Then it groups the
+ * addresses into entries. No message repeats text that may be a secret.
  */
 public final class NodesOptionParser {
 

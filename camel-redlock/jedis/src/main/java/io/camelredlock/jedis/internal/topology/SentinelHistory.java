@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What a member remembers of one listed Sentinel, in order to tell whether it may have forgotten a fail-over (S-M5). */
+/**
+ * What a member remembers of one listed Sentinel, in order to tell whether it may have forgotten a fail-over (S-M5).
+ */
 final class SentinelHistory {
 
     private final long longestHoldNanos;
@@ -15,7 +17,9 @@ final class SentinelHistory {
     private long forgetfulUntilNanos;
     private @Nullable MasterAddress confirmed;
 
-    /** Trusts the Sentinel's uptime only here, at the first contact. The member times later restarts by its own clock. */
+    /**
+     * Trusts the Sentinel's uptime only here, at the first contact. The member times later restarts by its own clock.
+     */
     SentinelHistory(SentinelView first, Duration longestHold) {
         this.longestHoldNanos = longestHold.toNanos();
         this.view = first;
@@ -73,7 +77,9 @@ final class SentinelHistory {
         return forgetfulUntilNanos;
     }
 
-    /** Records that the Sentinel has missed no fail-over. That outlasts SENTINEL RESET, which keeps master and epoch. */
+    /**
+     * Records that the Sentinel has missed no fail-over. That outlasts SENTINEL RESET, which keeps master and epoch.
+     */
     void confirm() {
         confirmed = view.report().master();
     }

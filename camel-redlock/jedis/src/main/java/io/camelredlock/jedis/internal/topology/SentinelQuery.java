@@ -103,7 +103,10 @@ final class SentinelQuery implements WitnessPoller.Query<SentinelView> {
         return String.valueOf(read(connection));
     }
 
-    /** Finds a service in front of Sentinels that do not know each other, because they were reset or name different masters. */
+    /**
+     * Finds a service in front of Sentinels that do not know each other, because they were reset or name different
+     * masters.
+     */
     private List<Peer> findOthersAt(NodeAddress address) {
         for (int i = 0; i < EXTRA_CONNECTIONS; i++) {
             try (NodeConnection extra = new NodeConnection(address, settings.jedis(), false)) {

@@ -6,7 +6,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One answer of a Sentinel. Immutable. <i>Steady</i> times leave out possible steps of the wall clock, which must not shorten a wait.
+ * One answer of a Sentinel. Immutable. <i>Steady</i> times leave out possible steps of the wall clock, which must not
+ * shorten a wait.
  *
  * @param report the master that it names
  * @param run the process that answers

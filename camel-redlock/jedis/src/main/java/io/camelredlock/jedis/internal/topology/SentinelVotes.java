@@ -67,8 +67,8 @@ final class SentinelVotes {
     }
 
     /**
-     * Whether a connection to this master may be used. An address that only a minority names, such as a loopback address, may lead
-     * the member elsewhere than those Sentinels, so it must lead to the run id that they report.
+     * Whether a connection to this master may be used. An address that only a minority names, such as a loopback
+     * address, may lead the member elsewhere than those Sentinels, so it must lead to the run id that they report.
      */
     boolean accepts(MasterAddress master, String runId) {
         return 2 * naming(master) > listed.size() || sentinels.stream().anyMatch(sentinel -> sentinel.hasSeen(runId));

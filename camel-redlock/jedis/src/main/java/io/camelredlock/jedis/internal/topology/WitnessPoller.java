@@ -46,7 +46,10 @@ final class WitnessPoller<V> {
     private volatile boolean mustReconnect;
     private boolean hasAnswered;
 
-    /** An address that is not configured is one of several that a node announces, so it may fail from the start without a warning. */
+    /**
+     * An address that is not configured is one of several that a node announces, so it may fail from the start without
+     * a warning.
+     */
     WitnessPoller(
             NodeAddress address,
             boolean isConfigured,

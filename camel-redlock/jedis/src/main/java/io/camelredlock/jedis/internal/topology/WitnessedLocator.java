@@ -87,7 +87,10 @@ abstract class WitnessedLocator implements MasterLocator {
         return reached != null;
     }
 
-    /** Counts the latest report of each witness. The caller holds a lock, so that an older count never follows a newer one. */
+    /**
+     * Counts the latest report of each witness. The caller holds a lock, so that an older count never follows a newer
+     * one.
+     */
     final void count(List<WitnessReport> reports, boolean isComplete) {
         Optional<MasterTerm> before = majority.term();
         if (majority.count(reports, settings.now())) {

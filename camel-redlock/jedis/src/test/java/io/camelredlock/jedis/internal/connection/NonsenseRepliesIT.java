@@ -29,7 +29,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node of three garbles the replies of its scripts. The seed fixes the mutations, but not which replies they hit. */
+/**
+ * One node of three garbles the replies of its scripts. The seed fixes the mutations, but not which replies they hit.
+ */
 @Tag("slow")
 class NonsenseRepliesIT {
 

@@ -43,7 +43,9 @@ final class CacheIT {
         return scenarios.tests();
     }
 
-    /** After one wait, neither a program that runs alone nor the successor of a leader waits for evictions (S-P9, S-Y7). */
+    /**
+     * After one wait, neither a program that runs alone nor the successor of a leader waits for evictions (S-P9, S-Y7).
+     */
     private static void runWithRollCall(RedisNodes.Builder servers) {
         try (RedisNodes nodes = servers.start()) {
             FullCache cache = new FullCache(nodes);

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server whose INFO differs from that of Redis works, or the engine names what is missing and the option that helps. */
+/**
+ * A server whose INFO differs from that of Redis works, or the engine names what is missing and the option that helps.
+ */
 final class HiddenInfoIT {
 
     private static final Duration TTL = Duration.ofSeconds(60);

@@ -41,7 +41,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("scenario")
 final class ManagedServicesIT {
 
-    /** A cluster of one node refuses keys in different slots. With these lines it looks like one server, as a sharded database does. */
+    /**
+     * A cluster of one node refuses keys in different slots. With these lines it looks like one server, as a sharded
+     * database does.
+     */
     private static final Map<String, String> AS_ONE_SERVER =
             Map.of("redis_mode", "", "cluster_enabled", "", "master_replid", "", "master_replid2", "");
 

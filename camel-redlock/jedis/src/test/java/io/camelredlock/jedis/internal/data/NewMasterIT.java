@@ -22,7 +22,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the first member concludes from a server's statistics and replicas (S-T7, S-D4). It has only the manual's permissions. */
+/**
+ * What the first member concludes from a server's statistics and replicas (S-T7, S-D4). It has only the manual's
+ * permissions.
+ */
 @Tag("servers")
 @Tag("slow")
 final class NewMasterIT {
@@ -102,7 +105,10 @@ final class NewMasterIT {
         assertThat(member.tryAcquire("job")).isPresent();
     }
 
-    /** A fingerprint for a ttl of 20 s lives for a minute after its last use. Only a user without sorted sets goes by it. */
+    /**
+     * A fingerprint for a ttl of 20 s lives for a minute after its last use. Only a user without sorted sets goes by
+     * it.
+     */
     @ParameterizedTest
     @CsvSource({"+zrange, 30000, true", "-zrange, 30000, true", "-zrange, 60000, false"})
     void aLeftoverFingerprintIsNoSignOfUse(String permission, String leftMillis, boolean isReturn) {

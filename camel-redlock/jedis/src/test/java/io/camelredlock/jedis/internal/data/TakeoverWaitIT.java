@@ -29,7 +29,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** On one server with default options, a new holder waits only if a lock may have been lost, and no longer than that lock lasts (S-T). */
+/**
+ * On one server with default options, a new holder waits only if a lock may have been lost, and no longer than that
+ * lock lasts (S-T).
+ */
 @Tag("slow")
 @Tag("scenario")
 final class TakeoverWaitIT {

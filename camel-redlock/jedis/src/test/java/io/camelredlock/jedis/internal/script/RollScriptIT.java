@@ -34,7 +34,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The script of the roll gives the same answers as its model in the simulation, and other answers if one of its rules is broken (S-P1). */
+/**
+ * The script of the roll gives the same answers as its model in the simulation, and other answers if one of its rules
+ * is broken (S-P1).
+ */
 @Tag("servers")
 final class RollScriptIT {
 

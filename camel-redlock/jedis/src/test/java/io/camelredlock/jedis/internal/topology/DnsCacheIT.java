@@ -31,7 +31,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
-/** A member warns of the DNS cache exactly if its JVM really keeps an old address, and works as before. A hosts file stands in for DNS. */
+/**
+ * A member warns of the DNS cache exactly if its JVM really keeps an old address, and works as before. A hosts file
+ * stands in for DNS.
+ */
 @Tag("slow")
 @Tag("scenario")
 final class DnsCacheIT {
@@ -81,7 +84,10 @@ final class DnsCacheIT {
         }
     }
 
-    /** Prints whether its JVM caches and what the fail-over check says. Its lock and its term must then outlast a roll call. */
+    /**
+     * Prints whether its JVM caches and what the fail-over check says. Its lock and its term must then outlast a roll
+     * call.
+     */
     static final class Member {
 
         private Member() {}

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Each fault hits a leader with {@code takeover=confirmed} and the default ttl (S-Y). {@link Members} fails a scenario in which
- * two lead at once. A term that has the same fencing token after a fault has never ended.
+ * Each fault hits a leader with {@code takeover=confirmed} and the default ttl (S-Y). {@link Members} fails a scenario
+ * in which two lead at once. A term that has the same fencing token after a fault has never ended.
  */
 @Tag("slow")
 @Tag("scenario")
@@ -208,7 +208,10 @@ class KeptTermIT {
             patiently().until(() -> replica.info("master_link_status").equals("up"));
         }
 
-        /** Adds a candidate whose address leads to the old master. Without a cluster id, Redis would refuse all views but the first. */
+        /**
+         * Adds a candidate whose address leads to the old master. Without a cluster id, Redis would refuse all views
+         * but the first.
+         */
         private long join(RedlockOptionsBuilder options) {
             FaultProxy view = old.newProxy();
             views.add(view);

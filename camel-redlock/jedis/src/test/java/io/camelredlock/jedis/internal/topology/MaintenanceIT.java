@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import redis.clients.jedis.Jedis;
 
-/** Routine work on real Sentinels and clusters, with default options. {@link Members} fails a scenario in which two lead at once. */
+/**
+ * Routine work on real Sentinels and clusters, with default options. {@link Members} fails a scenario in which two lead
+ * at once.
+ */
 @Tag("slow")
 @Tag("scenario")
 class MaintenanceIT {
@@ -86,7 +89,10 @@ class MaintenanceIT {
                 sentinels.get(2).address() + ": start");
     }
 
-    /** The member reaches the new Sentinels through other addresses than they announce, as it does through the names of pods. */
+    /**
+     * The member reaches the new Sentinels through other addresses than they announce, as it does through the names of
+     * pods.
+     */
     private void replacedSentinels(RedisNodes nodes, Members members) {
         try (RedisNodes successors = RedisNodes.builder().sentinel().start()) {
             List<RedisNode> sentinels = successors.replication().witnesses();

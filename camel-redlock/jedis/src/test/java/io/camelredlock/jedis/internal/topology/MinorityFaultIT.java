@@ -54,7 +54,10 @@ final class MinorityFaultIT {
                 RedisNodes.builder().cluster(), nodes -> nodes.replication().failOver(0));
     }
 
-    /** By default all shards refuse commands for a moment during a fail-over. Here they do so because a slot has no owner. */
+    /**
+     * By default all shards refuse commands for a moment during a fail-over. Here they do so because a slot has no
+     * owner.
+     */
     @Test
     @Tag("scenario")
     void aReleaseThatTheClusterRefusedIsDeliveredLater() throws InterruptedException {

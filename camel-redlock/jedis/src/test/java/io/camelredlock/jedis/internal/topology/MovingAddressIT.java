@@ -31,7 +31,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** One address behind which the server changes (S-D1 to S-D3). {@link Members} fails a scenario in which two lead at once. */
+/**
+ * One address behind which the server changes (S-D1 to S-D3). {@link Members} fails a scenario in which two lead at
+ * once.
+ */
 @Tag("slow")
 @Tag("scenario")
 class MovingAddressIT {

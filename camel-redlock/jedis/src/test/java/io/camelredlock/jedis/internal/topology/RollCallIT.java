@@ -31,7 +31,10 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Faults under {@code takeover=rollCall} with the default ttl (S-P). Every grant checks that the one before it is over and had a lower token. */
+/**
+ * Faults under {@code takeover=rollCall} with the default ttl (S-P). Every grant checks that the one before it is over
+ * and had a lower token.
+ */
 @Tag("slow")
 @Tag("scenario")
 @Tag("servers")
@@ -199,7 +202,10 @@ class RollCallIT {
             awaitLines(to, "admitted", 2);
         }
 
-        /** The rival signs on a master that the holder never sees, so the roll call after the second fail-over cannot end. */
+        /**
+         * The rival signs on a master that the holder never sees, so the roll call after the second fail-over cannot
+         * end.
+         */
         void failOverAmidRollCall() {
             CompletableFuture<Lease> following = after(held, rival);
             swapRoles(old, next);

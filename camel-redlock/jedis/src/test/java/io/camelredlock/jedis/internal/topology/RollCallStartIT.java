@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Starts of members (S-P8) and of their only server, with {@code takeover=rollCall} and an address that never moves. */
+/**
+ * Starts of members (S-P8) and of their only server, with {@code takeover=rollCall} and an address that never moves.
+ */
 @Tag("slow")
 final class RollCallStartIT {
 

@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which Sentinels count (S-M5, S-M6). Times are in seconds. The member lists names, while Sentinels announce IP addresses. */
+/**
+ * Which Sentinels count (S-M5, S-M6). Times are in seconds. The member lists names, while Sentinels announce IP
+ * addresses.
+ */
 class SentinelVotesTest {
 
     private static final Duration LONGEST_HOLD = RedlockOptions.defaults().longestHold();
@@ -213,7 +216,10 @@ class SentinelVotesTest {
         assertThat(secondsWithoutMajority(25)).as("a rule that ignores DNS").isPositive();
     }
 
-    /** The member finds each new pod only after the DNS record and the JVM's cache have expired, and a connect has timed out. */
+    /**
+     * The member finds each new pod only after the DNS record and the JVM's cache have expired, and a connect has timed
+     * out.
+     */
     private int secondsWithoutMajority(int pause) {
         List<Sentinel> pods = List.of(a, b, c);
         pods.forEach(Sentinel::answer);

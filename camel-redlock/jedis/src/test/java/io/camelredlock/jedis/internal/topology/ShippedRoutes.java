@@ -11,12 +11,18 @@ import io.camelredlock.core.model.ServerData;
 import io.camelredlock.jedis.internal.script.LuaData;
 import java.util.List;
 
-/** Connects simulated clients to model servers by the shipped decisions about Sentinels, clusters, addresses and evictions. */
+/**
+ * Connects simulated clients to model servers by the shipped decisions about Sentinels, clusters, addresses and
+ * evictions.
+ */
 public final class ShippedRoutes implements Routes {
 
     private final ServerData kind;
 
-    /** The servers run the shipped scripts if the system property {@code simulation.lua} is set, and otherwise their faster model. */
+    /**
+     * The servers run the shipped scripts if the system property {@code simulation.lua} is set, and otherwise their
+     * faster model.
+     */
     public ShippedRoutes() {
         this(Boolean.getBoolean("simulation.lua") ? new LuaData() : new ModelStore());
     }

@@ -18,8 +18,8 @@ import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Feeds {@link ProbeSchedule} and {@link AddressHistory} with what a client finds behind one address. A look-up may be out of date by
- * {@link ModelGroup#ADDRESS_LAG}.
+ * Feeds {@link ProbeSchedule} and {@link AddressHistory} with what a client finds behind one address. A look-up may be
+ * out of date by {@link ModelGroup#ADDRESS_LAG}.
  */
 final class SimulatedAddress implements ModelRoute {
 

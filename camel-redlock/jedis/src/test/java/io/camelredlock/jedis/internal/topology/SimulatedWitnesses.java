@@ -16,7 +16,10 @@ import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Asks model witnesses in virtual time, one question at a time each, and lets {@link MajorityMaster} choose the masters. */
+/**
+ * Asks model witnesses in virtual time, one question at a time each, and lets {@link MajorityMaster} choose the
+ * masters.
+ */
 abstract class SimulatedWitnesses {
 
     private final VirtualTime time;

@@ -162,8 +162,8 @@ class WitnessAccessIT {
     }
 
     /**
-     * The server reads from a socket at least once per round trip. One more per lock would make 30 reads. Replicas, witnesses and
-     * periodic checks add a few, so this repeats until a series is undisturbed.
+     * The server reads from a socket at least once per round trip. One more per lock would make 30 reads. Replicas,
+     * witnesses and periodic checks add a few, so this repeats until a series is undisturbed.
      */
     private static void assertOneRoundTripEach(Redlock engine, RedisNode master) {
         patiently().untilAsserted(() -> {

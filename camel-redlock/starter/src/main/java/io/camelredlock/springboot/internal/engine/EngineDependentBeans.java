@@ -31,8 +31,8 @@ import org.apache.camel.support.LifecycleStrategySupport;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
- * Gives Camel the beans that depend on the engine. Camel collects notifiers, policies and the like while Spring creates its
- * context. The engine needs that context, so Spring cannot create such a bean yet, and leaves it out in silence.
+ * Gives Camel the beans that depend on the engine. Camel collects notifiers, policies and the like while Spring creates
+ * its context. The engine needs that context, so Spring cannot create such a bean yet, and leaves it out in silence.
  */
 public final class EngineDependentBeans {
 
@@ -83,8 +83,8 @@ public final class EngineDependentBeans {
     }
 
     /**
-     * An application may add its notifier by hand, for example in a route builder, because Camel used to overlook it. Camel would
-     * then call it twice, although it ignores a duplicate of all other kinds.
+     * An application may add its notifier by hand, for example in a route builder, because Camel used to overlook it.
+     * Camel would then call it twice, although it ignores a duplicate of all other kinds.
      */
     private static final class SingleNotifiers extends LifecycleStrategySupport {
 

@@ -14,9 +14,10 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.PriorityOrdered;
 
 /**
- * Tells the engines of Camel that Spring closes the application, and when it has destroyed the beans. Spring lets the work of its
- * executors finish only after Camel has stopped, so the engines stay open until then. The component's {@code GracefulStop} has the
- * whole order. This bean is a processor only because Spring creates those first, and so destroys them last. Thread-safe.
+ * Tells the engines of Camel that Spring closes the application, and when it has destroyed the beans. Spring lets the
+ * work of its executors finish only after Camel has stopped, so the engines stay open until then. The component's
+ * {@code GracefulStop} has the whole order. This bean is a processor only because Spring creates those first, and so
+ * destroys them last. Thread-safe.
  */
 public final class SpringCloseSignal
         implements ApplicationListener<ContextClosedEvent>, DisposableBean, BeanPostProcessor, PriorityOrdered {
@@ -50,7 +51,9 @@ public final class SpringCloseSignal
         }
     }
 
-    /** On the executor of asynchronous events, this listener could run after Camel has stopped and closed its engines. */
+    /**
+     * On the executor of asynchronous events, this listener could run after Camel has stopped and closed its engines.
+     */
     @Override
     public boolean supportsAsyncExecution() {
         return false;

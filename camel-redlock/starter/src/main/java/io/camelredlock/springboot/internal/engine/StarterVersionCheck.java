@@ -13,8 +13,8 @@ import org.springframework.core.io.UrlResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
- * Logs an error if the starter and the component have different versions, before a bean can fail for that reason. The component
- * compares all our jars, but only since 0.8.0, and an older BOM puts an older component under this starter.
+ * Logs an error if the starter and the component have different versions, before a bean can fail for that reason. The
+ * component compares all our jars, but only since 0.8.0, and an older BOM puts an older component under this starter.
  */
 public final class StarterVersionCheck implements ApplicationContextInitializer<ConfigurableApplicationContext> {
 
@@ -25,7 +25,10 @@ public final class StarterVersionCheck implements ApplicationContextInitializer<
         compareWith("camel-redlock", "io/camelredlock/component/RedlockComponent.class");
     }
 
-    /** Checks the core for an engine that the application has created, because the component checks only when it opens one. */
+    /**
+     * Checks the core for an engine that the application has created, because the component checks only when it opens
+     * one.
+     */
     public static void compareWithCore() {
         compareWith("redlock-core", "io/camelredlock/core/Redlock.class");
     }
@@ -45,7 +48,10 @@ public final class StarterVersionCheck implements ApplicationContextInitializer<
         }
     }
 
-    /** Empty if the jar has lost Maven's file, as a shaded one may. Only the file beside the class counts, because another jar may have a copy. */
+    /**
+     * Empty if the jar has lost Maven's file, as a shaded one may. Only the file beside the class counts, because
+     * another jar may have a copy.
+     */
     private static Optional<String> versionOf(String artifact, String classFile) {
         String file = "META-INF/maven/io.camelredlock/" + artifact + "/pom.properties";
         try {

@@ -47,7 +47,10 @@ final class EntityChangeDetector implements ThreadDatabaseResources.Entity {
         }
     }
 
-    /** Empty for an entity that is uninitialised, new or read-only, that has a version, or whose row the transaction has locked. */
+    /**
+     * Empty for an entity that is uninitialised, new or read-only, that has a version, or whose row the transaction has
+     * locked.
+     */
     static Optional<ThreadDatabaseResources.Entity> ifUnprotected(PersistenceContext context, @Nullable Object entity) {
         EntityEntry entry = entity == null ? null : context.getEntry(entity);
         if (entity == null || entry == null || entry.getStatus() != Status.MANAGED || entry.getLoadedState() == null) {
@@ -93,7 +96,9 @@ final class EntityChangeDetector implements ThreadDatabaseResources.Entity {
         return !changed.isEmpty();
     }
 
-    /** Hibernate's own search for dirty properties may query the database, or refuse a reference to an unsaved entity. */
+    /**
+     * Hibernate's own search for dirty properties may query the database, or refuse a reference to an unsaved entity.
+     */
     private BitSet differences(Object[] values) {
         Type[] types = entry.getPersister().getPropertyTypes();
         BitSet differences = new BitSet();

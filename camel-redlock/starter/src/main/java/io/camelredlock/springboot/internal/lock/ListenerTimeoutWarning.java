@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns once for each method whose timeout can make a message listener or a route from a queue lose messages.
- * A call whose timeout is shorter than a takeover wait fails at once, so a listener uses up its redeliveries in a moment.
- * Thread-safe.
+ * A call whose timeout is shorter than a takeover wait fails at once, so a listener uses up its redeliveries in a
+ * moment. Thread-safe.
  */
 final class ListenerTimeoutWarning {
 
@@ -41,7 +41,10 @@ final class ListenerTimeoutWarning {
     private final Set<LockedMethod> judged = ConcurrentHashMap.newKeySet();
     private final Set<LockedMethod> warned = ConcurrentHashMap.newKeySet();
 
-    /** The calls that have found their lock held for them. They are correct even if an outage ends that lock just before one. */
+    /**
+     * The calls that have found their lock held for them. They are correct even if an outage ends that lock just before
+     * one.
+     */
     private final Set<RouteCall> underLock = ConcurrentHashMap.newKeySet();
 
     private record RouteCall(String route, LockedMethod method) {}
@@ -67,7 +70,9 @@ final class ListenerTimeoutWarning {
         }
     }
 
-    /** Returns whether this call or an earlier one of the route has found all its locks held. Nobody re-enters a permit. */
+    /**
+     * Returns whether this call or an earlier one of the route has found all its locks held. Nobody re-enters a permit.
+     */
     private boolean noteIfUnderLock(String route, LockedMethod method, Redlock engine, LeaseRequest request) {
         RouteCall call = new RouteCall(route, method);
         if (!underLock.contains(call)

@@ -20,9 +20,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Warns of a method that has its lock, and yet works on data from before the lock. Thread-safe.
  *
- * <p>Such data comes from Hibernate's session, which returns an entity as it first loaded it, or from the snapshot of a transaction at
- * REPEATABLE READ. A call looks at both before it enters its lock, and judges when the method returns, on the caller's thread. What was
- * read under a lease that the call only re-enters is current.
+ * <p>Such data comes from Hibernate's session, which returns an entity as it first loaded it, or from the snapshot of a
+ * transaction at REPEATABLE READ. A call looks at both before it enters its lock, and judges when the method returns,
+ * on the caller's thread. What was read under a lease that the call only re-enters is current.
  */
 final class StaleReadWarning {
 
@@ -109,7 +109,10 @@ final class StaleReadWarning {
             this.forget = forget;
         }
 
-        /** In the outer class, this call would load a type of spring-tx at the start, and an application may exclude that jar. */
+        /**
+         * In the outer class, this call would load a type of spring-tx at the start, and an application may exclude
+         * that jar.
+         */
         void register() {
             TransactionSynchronizationManager.registerSynchronization(this);
         }

@@ -96,7 +96,9 @@ public class Fixture implements AutoCloseable {
                 : "";
     }
 
-    /** A way to silence all nodes for an engine that uses these addresses. The engine reports the nodes by these names. */
+    /**
+     * A way to silence all nodes for an engine that uses these addresses. The engine reports the nodes by these names.
+     */
     record Outage(String addresses, Runnable begin, Runnable end, List<String> names) {}
 
     /** Freezes replicated masters, because their witnesses would lead the engine around a proxy. */
@@ -205,8 +207,8 @@ public class Fixture implements AutoCloseable {
     }
 
     /**
-     * A quorum keeps the lock for as long as the lease trusts it, and no node for more than the ttl. The nodes may get less than the
-     * ttl, because a mandate shortens a lease of {@code maxTtl} (S-M2).
+     * A quorum keeps the lock for as long as the lease trusts it, and no node for more than the ttl. The nodes may get
+     * less than the ttl, because a mandate shortens a lease of {@code maxTtl} (S-M2).
      */
     void assertKeptAsLongAs(Lease lease, Duration ttl, String resource) {
         List<Long> kept =

@@ -14,7 +14,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
-/** Starts, connects and stops the members of a drill. It refuses members that do not form one cluster on the drill's Redis. */
+/**
+ * Starts, connects and stops the members of a drill. It refuses members that do not form one cluster on the drill's
+ * Redis.
+ */
 public final class DrillCluster implements AutoCloseable {
 
     private static final Duration LONGEST_MEETING = Duration.ofSeconds(20); // two default ttls
@@ -142,7 +145,9 @@ public final class DrillCluster implements AutoCloseable {
         }
     }
 
-    /** Stops the newest member first, because the other one leads. A member that fails to stop keeps no other running. */
+    /**
+     * Stops the newest member first, because the other one leads. A member that fails to stop keeps no other running.
+     */
     @Override
     public void close() {
         reconnectAll();

@@ -9,11 +9,12 @@ import java.util.function.LongSupplier;
 /**
  * Times the arrivals, and decides from them whether the sender is too far ahead. Thread-safe.
  *
- * <p>Each judgement waits for the backlog, so behind a slow route an even sender would make each event longer than the last. The
- * sender may therefore be ahead of the newest arrival by about two seconds of the route's work. But a silent route may be waiting for
- * a batch to fill, or may have lost its backlog. So the brake lets go after an unusually long silence, unless the drill has caused it.
- * The lead counts from the newest arrival, because older items may be lost or lie in an open group. A route that takes items in any order
- * can thus leave old ones behind, and gets time to {@linkplain #setCatchingUp catch up}.
+ * <p>Each judgement waits for the backlog, so behind a slow route an even sender would make each event longer than the
+ * last. The sender may therefore be ahead of the newest arrival by about two seconds of the route's work. But a silent
+ * route may be waiting for a batch to fill, or may have lost its backlog. So the brake lets go after an unusually long
+ * silence, unless the drill has caused it. The lead counts from the newest arrival, because older items may be lost or
+ * lie in an open group. A route that takes items in any order can thus leave old ones behind, and gets time to
+ * {@linkplain #setCatchingUp catch up}.
  */
 final class Pace {
 
@@ -81,7 +82,10 @@ final class Pace {
         beginSilence();
     }
 
-    /** Says whether the drill waits for old items. A slow route gets no new ones meanwhile, because it might always prefer those. */
+    /**
+     * Says whether the drill waits for old items. A slow route gets no new ones meanwhile, because it might always
+     * prefer those.
+     */
     synchronized void setCatchingUp(boolean catchingUp) {
         this.catchingUp = catchingUp;
     }
@@ -118,7 +122,10 @@ final class Pace {
         return Duration.ofNanos(held);
     }
 
-    /** Returns the backlog if it grows while the route works, and otherwise 0. One leap, as after an outage, is no growth. */
+    /**
+     * Returns the backlog if it grows while the route works, and otherwise 0. One leap, as after an outage, is no
+     * growth.
+     */
     synchronized int growingBacklog() {
         if (recent.size() < REMEMBERED) {
             return 0;

@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.JedisClusterCRC16;
 
-/** A Redis Cluster with evenly divided slots. The cluster bus runs through proxies, so that single nodes can be cut off from it. */
+/**
+ * A Redis Cluster with evenly divided slots. The cluster bus runs through proxies, so that single nodes can be cut off
+ * from it.
+ */
 public final class ClusterShards extends Shards {
 
     /** The hash tags under which an engine stores the three copies of a lock (S-K1). */

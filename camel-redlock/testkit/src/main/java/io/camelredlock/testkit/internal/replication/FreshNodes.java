@@ -18,8 +18,9 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Marks masters as known to be empty for whatever key prefix and database an engine of this JVM turns out to use. It copies the
- * marker of the default prefix, so a master that has lost its data, and with it that marker, still makes the engine wait. Thread-safe.
+ * Marks masters as known to be empty for whatever key prefix and database an engine of this JVM turns out to use. It
+ * copies the marker of the default prefix, so a master that has lost its data, and with it that marker, still makes the
+ * engine wait. Thread-safe.
  */
 public final class FreshNodes {
 
@@ -39,7 +40,10 @@ public final class FreshNodes {
         this.links = links;
     }
 
-    /** Starts afresh for masters that have just been emptied and marked for these prefixes. {@code links} may grow later. */
+    /**
+     * Starts afresh for masters that have just been emptied and marked for these prefixes. {@code links} may grow
+     * later.
+     */
     public static void watch(RedisNodes nodes, List<NodeLinks> links, List<String> keyPrefixes) {
         if (keyPrefixes.contains(DEFAULT_PREFIX)) {
             WATCHED.put(nodes, new FreshNodes(nodes, links));
@@ -50,7 +54,10 @@ public final class FreshNodes {
         WATCHED.remove(nodes);
     }
 
-    /** redlock-jedis calls this by reflection before an engine connects. Ports identify the nodes, because a host has many names. */
+    /**
+     * redlock-jedis calls this by reflection before an engine connects. Ports identify the nodes, because a host has
+     * many names.
+     */
     public static void prepare(String nodes, String keyPrefix, int database) {
         List<String> wanted = ports(nodes);
         WATCHED.values().stream()

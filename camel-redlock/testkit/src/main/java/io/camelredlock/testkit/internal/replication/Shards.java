@@ -20,10 +20,16 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The common parts of Sentinel groups and a Redis Cluster: pairs of servers, and witnesses that name the master of each pair. */
+/**
+ * The common parts of Sentinel groups and a Redis Cluster: pairs of servers, and witnesses that name the master of each
+ * pair.
+ */
 public abstract class Shards implements Replication, AutoCloseable {
 
-    /** Name and password of the ACL user of replicas and Sentinels. Revoking its commands cuts them off and spares the clients. */
+    /**
+     * Name and password of the ACL user of replicas and Sentinels. Revoking its commands cuts them off and spares the
+     * clients.
+     */
     static final String PEER = "testkit-peer";
 
     private final List<RedisNode> servers = new ArrayList<>();

@@ -14,7 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Removes the processes and folders of JVMs that were killed together with their guard, and on Windows the folders of all JVMs that have ended. */
+/**
+ * Removes the processes and folders of JVMs that were killed together with their guard, and on Windows the folders of
+ * all JVMs that have ended.
+ */
 final class Leftovers {
 
     /** Process start times and file times are accurate to about a second. */

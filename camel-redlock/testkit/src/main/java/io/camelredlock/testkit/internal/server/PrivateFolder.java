@@ -44,7 +44,10 @@ final class PrivateFolder {
         return owner.getName().equals(user) || user.equals("?"); // "?": a user without a name, as in some containers
     }
 
-    /** The files of an administrator belong to their group, and a service has another name than its account. A new file shows both. */
+    /**
+     * The files of an administrator belong to their group, and a service has another name than its account. A new file
+     * shows both.
+     */
     private static boolean isOursOnWindows(Path folder, UserPrincipal owner, String user) throws IOException {
         if (owner.getName().toLowerCase(Locale.ROOT).endsWith("\\" + user.toLowerCase(Locale.ROOT))) {
             return true;

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** One redis-server as its backend sees it. A backend that cannot do something throws {@link io.camelredlock.testkit.NotPossibleHereException}. */
+/**
+ * One redis-server as its backend sees it. A backend that cannot do something throws {@link
+ * io.camelredlock.testkit.NotPossibleHereException}.
+ */
 public interface Server extends AutoCloseable {
 
     /** The address that the kit announces, and so must bind. */

@@ -50,8 +50,8 @@ public final class WindowsPort {
     }
 
     /**
-     * Returns the command line for this port, or skips the test. Without persistence, the port reserves no memory for its imitation of
-     * fork. It then refuses the options of persistence, even those that switch it off.
+     * Returns the command line for this port, or skips the test. Without persistence, the port reserves no memory for
+     * its imitation of fork. It then refuses the options of persistence, even those that switch it off.
      */
     static List<String> commandLine(ServerSettings settings) {
         List<String> line = new ArrayList<>(List.of("--persistence-available", "no"));

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Ends one process after this JVM, on Windows. A {@code cmd} reads from a pipe that only this JVM holds, so it goes on when the JVM is
- * gone: after the shutdown hooks, or after a kill. Java gives it a hidden console of its own, which Ctrl+C does not reach.
+ * Ends one process after this JVM, on Windows. A {@code cmd} reads from a pipe that only this JVM holds, so it goes on
+ * when the JVM is gone: after the shutdown hooks, or after a kill. Java gives it a hidden console of its own, which
+ * Ctrl+C does not reach.
  */
 final class WindowsWatcher {
 
@@ -30,8 +31,8 @@ final class WindowsWatcher {
     }
 
     /**
-     * The name spares another program that has got the id meanwhile. Filters that match nothing are no error, so the last command runs
-     * only where taskkill knows no filters, as under wine.
+     * The name spares another program that has got the id meanwhile. Filters that match nothing are no error, so the
+     * last command runs only where taskkill knows no filters, as under wine.
      */
     static List<String> script(long pid, Path program) {
         List<String> words = new ArrayList<>(List.of("set", "/p", "line=", "&"));

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Starts a node and describes it. It exits at its first input, and its shutdown hook says whether the node still answers. */
+/**
+ * Starts a node and describes it. It exits at its first input, and its shutdown hook says whether the node still
+ * answers.
+ */
 final class OneNodeJvm {
 
     private OneNodeJvm() {}
