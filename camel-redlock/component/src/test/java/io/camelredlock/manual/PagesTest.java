@@ -55,15 +55,18 @@ final class PagesTest {
     void guidesHaveOneShape(ManualPage guide) {
         assertThat(guide.text()).as("the need, right below the title").containsPattern("\\A# .+\\n\\n\\w");
         assertThat(String.join(", ", guide.find("(?m)^## (.+)").toList()))
-                .matches("Dependency, Sample, (What a fault does|Reading the report), Limits");
+                .matches("Sample, (What a fault does|Reading the report), Limits");
     }
 
     @Test
-    void theFirstPagesAndTheGuidesStayShort() {
-        assertThat(Repository.files("src-docs/{start,guides}/*.md")
-                        .mapToInt(page -> Repository.read(page).strip().split("\\s+").length)
-                        .sum())
-                .isBetween(1, 16_500);
+    void thePagesForUsersStayShort() {
+        assertThat(wordsOf(ManualPage.forUsers())).isBetween(1, 39_500);
+        assertThat(wordsOf(Repository.files("src-docs/{start,guides}/*.md").map(ManualPage::of)))
+                .isBetween(1, 14_000);
+    }
+
+    private static int wordsOf(Stream<ManualPage> pages) {
+        return pages.mapToInt(page -> page.text().strip().split("\\s+").length).sum();
     }
 
     @ParameterizedTest

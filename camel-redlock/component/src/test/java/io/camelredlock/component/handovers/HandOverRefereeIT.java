@@ -72,7 +72,7 @@ final class HandOverRefereeIT {
 
     @Test
     void theManualListsExactlyTheAcceptedExceptions() throws IOException {
-        List<String> rows = Files.readAllLines(Path.of("../../src-docs/reference/change-of-leader.md")).stream()
+        List<String> rows = Files.readAllLines(Path.of("../../src-docs/internals/corner-cases.md")).stream()
                 .filter(line -> line.startsWith("| "))
                 .skip(2)
                 .map(line -> line.substring(2, line.indexOf(" | ")))
