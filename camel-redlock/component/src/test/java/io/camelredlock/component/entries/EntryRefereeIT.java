@@ -77,6 +77,7 @@ final class EntryRefereeIT {
         redis = RedisNodes.start(1);
         secondMember = new LockContext(redis).start(TestRoutes.of(r -> {}));
         locks = new LockContext(redis);
+        SynchronizedUnitOfWork.useIfCamelNeedsIt(locks.context);
         locks.context.getRegistry().bind(THREADS, threads);
         locks.context.getRegistry().bind("required", new SpringTransactionPolicy(manager));
         template = locks.template();
@@ -137,7 +138,10 @@ final class EntryRefereeIT {
         Future<List<String>> faults = referees.submit(() -> judge(cell, Defect.NONE));
         return dynamicTest(
                 cell.toString(),
-                () -> assertThat(faults.get()).as(cell.toString()).isEmpty());
+                () -> assertThat(faults)
+                        .as(cell.toString())
+                        .succeedsWithin(PATIENCE.multipliedBy(4))
+                        .isEqualTo(List.of()));
     }
 
     private List<String> judge(EntryCase cell, Defect defect) throws Exception {
