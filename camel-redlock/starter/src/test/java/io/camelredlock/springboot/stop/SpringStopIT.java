@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;
@@ -99,12 +100,17 @@ final class SpringStopIT {
     @ValueSource(strings = {"own.engine=false", "own.engine=true", "async.events=true"})
     void queuedCallsGetTheirLocks(String setting) {
         start(setting);
+        AtomicInteger begun = new AtomicInteger();
         List<Future<Optional<Integer>>> calls = IntStream.range(0, 40)
                 .mapToObj(number -> executor.submit(() -> {
+                    begun.incrementAndGet();
                     soon().until(() -> executor.getThreadPoolExecutor().isShutdown());
                     return engine.use(engine.request("order"), (lease, signal) -> number);
                 }))
                 .toList();
+        // With asynchronous events, Spring pauses the executor at the close, and never wakes a worker that takes a task
+        // during the pause. So no worker may still be busy with an event of the start.
+        soon().until(() -> begun.get() == executor.getCorePoolSize());
 
         assertThat(elsewhere(this::closeSpring)).succeedsWithin(PATIENCE);
 
