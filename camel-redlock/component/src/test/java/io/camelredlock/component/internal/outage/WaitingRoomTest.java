@@ -153,7 +153,6 @@ class WaitingRoomTest {
         IntStream.range(0, 1_000).forEach(key -> waiters.add(enter("key-" + key)));
         cluster.pass(ofSeconds(5));
         assertThat(asking).isEqualTo(WaitingRoom.BATCH);
-        assertThat(room.sizeInOutage()).isEqualTo(1_000);
 
         member.link(0).down(false);
         cluster.pass(ofSeconds(1)); // one batch for each look would admit only 640

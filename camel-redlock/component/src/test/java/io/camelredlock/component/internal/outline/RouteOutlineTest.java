@@ -46,7 +46,7 @@ final class RouteOutlineTest extends WithoutRedis {
 
         assertThat(locksOf(outline))
                 .flatMap(step -> step.locks)
-                .isEqualTo(holdsBack == null ? List.of() : List.of(new OutlineStep.Lock("redlock", holdsBack, false)));
+                .isEqualTo(holdsBack == null ? List.of() : List.of(new OutlineStep.Lock("redlock", holdsBack)));
     }
 
     @Test
@@ -57,9 +57,7 @@ final class RouteOutlineTest extends WithoutRedis {
 
         RouteOutline outline = outlineOf(r -> r.from("direct:in").to("locks:a?lockName=${body?.id}%&timeout=1s"));
 
-        assertThat(locksOf(outline))
-                .flatMap(step -> step.locks)
-                .containsExactly(new OutlineStep.Lock("locks", false, false));
+        assertThat(locksOf(outline)).flatMap(step -> step.locks).containsExactly(new OutlineStep.Lock("locks", false));
     }
 
     @Test
