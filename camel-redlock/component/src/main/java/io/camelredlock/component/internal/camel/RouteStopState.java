@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.camel;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
@@ -36,6 +38,7 @@ public enum RouteStopState {
         Listener known = serviceOf(route, Listener.class);
         if (known != null) {
             known.isStopAsked = false;
+            known.dueSinceNanos = null;
             known.untilResumed = RUNNING;
         } else {
             // Camel prepares the services in their order, and those behind the consumer may block.
@@ -60,6 +63,12 @@ public enum RouteStopState {
     public static boolean isDue(Route route) {
         CamelContext context = route.getCamelContext();
         return context.isStopping() || context.isStopped() || of(route) == STOPPING;
+    }
+
+    /** Returns how long ago a caller of this method first saw that a stop {@linkplain #isDue is due}, or zero. */
+    public static Duration timeInStop(Route route) {
+        Listener listener = serviceOf(route, Listener.class);
+        return listener == null ? Duration.ZERO : listener.timeInStop();
     }
 
     /** Whether Camel or a route policy stops the consumer or has stopped it. */
@@ -93,6 +102,7 @@ public enum RouteStopState {
 
         private final Route route;
         private volatile boolean isStopAsked;
+        private volatile @Nullable Long dueSinceNanos;
 
         /**
          * The state that a suspension or a forced stop has put the route in. Camel tells no service that it resumes a
@@ -113,6 +123,13 @@ public enum RouteStopState {
             } else {
                 isStopAsked = true;
             }
+        }
+
+        Duration timeInStop() {
+            long now = System.nanoTime();
+            Long since = isDue(route) ? Objects.requireNonNullElse(dueSinceNanos, now) : null;
+            dueSinceNanos = since;
+            return since == null ? Duration.ZERO : Duration.ofNanos(now - since);
         }
 
         RouteStopState state() {

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePattern;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The steps handover and adopt, by which a lock follows a message to another process without becoming free in between.
  * Never blocks. Apart from removing the hand-over header, only the returned result changes the exchange.
  */
-record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor resultThreads) {
+record HandoverOperations(ComponentLocks locks, LockSettings settings) {
 
     /** A running attempt to adopt, with all resources of its string. */
     record Adoption(List<String> resources, Duration ttl, CompletableFuture<Lease> lease) {
@@ -50,17 +49,14 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
         Duration ttl = Objects.requireNonNullElse(call.handoverTtl(), call.ttl(locks.redlock()));
         HandoverWait wait = new HandoverWait(locks, lock, ttl, waitForRedis(call, exchange), exchange);
         return new StepResult.Pending(
-                wait.attempt()
-                        .handleAsync(
-                                (text, failure) -> given -> {
-                                    if (failure != null) {
-                                        throw ExchangeResumer.cause(failure);
-                                    }
-                                    ExchangeLocks.remove(lock, given);
-                                    ResultHeaders.begin(given, lock.lease().resources());
-                                    put(text, call.handoverHeader(), given.getMessage());
-                                },
-                                resultThreads),
+                wait.attempt().handle((text, failure) -> given -> {
+                    if (failure != null) {
+                        throw ExchangeResumer.cause(failure);
+                    }
+                    ExchangeLocks.remove(lock, given);
+                    ResultHeaders.begin(given, lock.lease().resources());
+                    put(text, call.handoverHeader(), given.getMessage());
+                }),
                 wait::cancel);
     }
 
@@ -87,8 +83,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings, Executor 
             exchange.getMessage().removeHeader(call.handoverHeader());
         }
         return new StepResult.Pending(
-                adoption.lease().handleAsync((lease, failure) -> adopted(call, lease, failure), resultThreads),
-                adoption::giveUp);
+                adoption.lease().handle((lease, failure) -> adopted(call, lease, failure)), adoption::giveUp);
     }
 
     /**
