@@ -77,6 +77,17 @@ public final class ErrorHandlerDetection {
         }
     }
 
+    /**
+     * Fails the exchange and marks it for rollback, which is the only way to make Camel skip its redeliveries and still
+     * run onException. That clears the mark. In a doTry it sets no mark, because nothing would clear it there.
+     */
+    public static void failWithoutRedelivery(Exchange exchange, Exception failure) {
+        exchange.setException(failure);
+        if (!exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, false, boolean.class)) {
+            exchange.setRollbackOnly(true);
+        }
+    }
+
     private static Optional<Object> caught(Exchange exchange) {
         return Optional.ofNullable(exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT));
     }

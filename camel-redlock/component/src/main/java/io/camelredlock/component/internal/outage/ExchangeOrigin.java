@@ -30,10 +30,6 @@ final class ExchangeOrigin {
         this.received = received;
     }
 
-    boolean isOfConsumer() {
-        return received != null;
-    }
-
     /**
      * Returns how much longer the exchange may be held back. Only the time that it has been held back counts against
      * the limit of one hour, because the work on a large file may well take longer.

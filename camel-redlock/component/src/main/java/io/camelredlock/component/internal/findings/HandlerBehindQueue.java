@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.NextHandler;
+import io.camelredlock.component.internal.outline.OutlineStep;
+import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.RouteOutlines;
+import io.camelredlock.component.internal.outline.StepSearch;
+import io.camelredlock.component.internal.outline.UnawaitedWork;
+import io.camelredlock.core.LeaseLostException;
+import java.util.List;
+import org.apache.camel.Route;
+
+/**
+ * Finds an item whose lease moves into a queue in memory, behind which a catch-all waits. The sender has returned to
+ * its consumer by then, so nothing can give the item back, and the catch-all takes a lost lease for bad input.
+ */
+final class HandlerBehindQueue {
+
+    private static final StepSearch SENDS_TO_QUEUE = StepSearch.of(
+            OutlineStep::isAwaited,
+            step -> step.targets.stream().anyMatch(target -> UnawaitedWork.isQueue(step.context(), target)));
+    private static final StepSearch CATCH_ALLS =
+            StepSearch.anywhere(step -> NextHandler.isCatchAll(step, LeaseLostException.class));
+    private static final StepSearch NAMING_HANDLERS =
+            StepSearch.anywhere(step -> NextHandler.names(step.definition, LeaseLostException.class));
+
+    private HandlerBehindQueue() {}
+
+    static List<Risk> of(RouteOutline outline) {
+        if (!ConsumerTable.profileOf(outline.route().getEndpoint()).redelivery().isExpected()) {
+            return List.of();
+        }
+        RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
+        return outline.awaitingCompletion(SENDS_TO_QUEUE).stream()
+                .filter(OutlineStep::isAwaited)
+                .flatMap(send -> send.targets.stream()
+                        .filter(target -> UnawaitedWork.isQueue(send.context(), target)
+                                && !UnawaitedWork.waitsForReader(send, target)))
+                .flatMap(queue -> outlines.links().readersOf(queue).stream())
+                .flatMap(reader -> outlines.find(reader).stream())
+                .filter(reader -> CATCH_ALLS.findsFrom(reader.root()) && !NAMING_HANDLERS.findsFrom(reader.root()))
+                .limit(1)
+                .map(reader -> riskOf(reader.route()))
+                .toList();
+    }
+
+    private static Risk riskOf(Route reader) {
+        return new Risk(
+                FindingId.HANDLER_BEHIND_QUEUE,
+                "hands its item and its lease on to route '" + reader.getRouteId()
+                        + "', where a handler takes every exception. After a lost lease, a good item counts as done",
+                "Use direct: instead of that queue");
+    }
+}
