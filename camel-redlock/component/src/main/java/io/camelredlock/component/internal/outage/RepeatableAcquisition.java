@@ -24,6 +24,10 @@ public record RepeatableAcquisition(
         Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine,
         Executor threads) {
 
+    RepeatableAcquisition within(Duration timeout) {
+        return new RepeatableAcquisition(request.timeout(timeout), isExclusive, engine, threads);
+    }
+
     /**
      * Sends the request with this timeout. It calls back exactly once, even after a withdrawal, because the lease may
      * have arrived by then.

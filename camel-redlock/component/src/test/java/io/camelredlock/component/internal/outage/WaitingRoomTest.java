@@ -268,7 +268,7 @@ class WaitingRoomTest {
                 true,
                 this::ask,
                 task -> cluster.time().schedule(task, 0));
-        return room.enter(acquisition, limit, heldFor -> {}, now -> routeStops);
+        return room.enter(acquisition, limit, heldFor -> {}, now -> routeStops, now -> false);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the room handles the failure
