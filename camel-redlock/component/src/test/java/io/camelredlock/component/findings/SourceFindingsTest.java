@@ -81,7 +81,7 @@ final class SourceFindingsTest extends RoutesAtRest {
         String acknowledging = "?manualAcksEnabled=true&cleanStart=false&qos=1";
 
         assertThat(findingsOf(r -> {
-                    led(r, "master", "paho:a");
+                    led(r, "master", "paho:a").resequence(r.body()).log("sorted");
                     underPolicy(r, "policy", "paho:b");
                     led(r, "unknown", "unknown://feed");
                     led(r, "batch", "paho-mqtt5:c" + acknowledging)
@@ -111,6 +111,20 @@ final class SourceFindingsTest extends RoutesAtRest {
         assertThat(cureOf("master"))
                 .contains("RedlockLeadershipPolicy with stopConsumerFirst", LeaderChangeDrill.class.getName());
         assertThat(cureOf("policy")).containsSubsequence("by master:", "stopConsumerFirst");
+    }
+
+    @Test
+    void anMqttSubscriberStopsFirstUnlessItsItemsAreCollected() throws Exception {
+        assertThat(findingsOf(r -> {
+                    r.from("direct:sort").resequence(r.body()).log("sorted");
+                    led(r, "calls", "paho:a").to("direct:sort");
+
+                    led(r, "plain", "paho:b");
+                    led(r, "five", "paho-mqtt5:c");
+                    led(r, "chooses", "paho:d").routePolicy(stopConsumerFirst()).to("direct:sort");
+                }))
+                .filteredOn(found -> found.endsWith(":unsuspendable-consumer") || found.endsWith(":unchecked"))
+                .containsExactly("calls:unsuspendable-consumer");
     }
 
     @Test

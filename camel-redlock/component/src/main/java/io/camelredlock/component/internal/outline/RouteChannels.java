@@ -38,18 +38,24 @@ public final class RouteChannels {
      */
     public static Set<InternalProcessor> ofAwaitedWork(Route route) {
         Set<InternalProcessor> found = new HashSet<>();
-        collect(route.getProcessor(), found);
+        collect(route.getProcessor(), BESIDE_THE_ITEM, found);
         return found;
     }
 
-    private static void collect(@Nullable Object step, Set<InternalProcessor> found) {
+    public static Set<InternalProcessor> ofAllSteps(Route route) {
+        Set<InternalProcessor> found = new HashSet<>();
+        collect(route.getProcessor(), List.of(), found);
+        return found;
+    }
+
+    private static void collect(@Nullable Object step, List<Class<?>> leftOut, Set<InternalProcessor> found) {
         if (step instanceof Channel && step instanceof InternalProcessor channel && !found.add(channel)) {
             return; // A policy lists its steps twice.
         }
         if (step instanceof Navigate<?> block
                 && block.hasNext()
-                && BESIDE_THE_ITEM.stream().noneMatch(type -> type.isInstance(step))) {
-            block.next().forEach(inner -> collect(inner, found));
+                && leftOut.stream().noneMatch(type -> type.isInstance(step))) {
+            block.next().forEach(inner -> collect(inner, leftOut, found));
         }
     }
 }

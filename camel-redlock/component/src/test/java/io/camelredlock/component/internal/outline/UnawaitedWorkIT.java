@@ -36,6 +36,7 @@ final class UnawaitedWorkIT extends TwoMembers {
         r.from("master:orders:seda:relay").to("seda:outside");
         r.from("direct:plain").log("works");
         r.from("direct:queue").to("seda:outside");
+        r.from("direct:sort").resequence(r.body()).log("works");
         r.from("direct:tap").wireTap("direct:plain");
     }
 
@@ -46,6 +47,7 @@ final class UnawaitedWorkIT extends TwoMembers {
         from(r, "leaves-through-direct").to("direct:queue");
         from(r, "leaves-through-queue").to("seda:relay");
         from(r, "leaves-by-called-tap").to("direct:tap");
+        from(r, "leaves-by-called-resequencer").to("direct:sort");
         from(r, "leaves-by-tap").wireTap("seda:outside");
         from(r, "leaves-by-computed-name").toD("seda:${body}");
         from(r, "leaves-renamed").to("memory:outside");
@@ -66,6 +68,7 @@ final class UnawaitedWorkIT extends TwoMembers {
         from(r, "stays-in-namespace").to("seda:inside?blockWhenFull=true");
         from(r, "stays-waiting").to("seda:outside?waitForTaskToComplete=Always");
         from(r, "stays-for-reply").to(ExchangePattern.InOut, "seda:outside");
+        from(r, "stays-sorted").resequence(r.body()).log("works");
         from(r, "stays-with-tap").wireTap("direct:plain");
         from(r, "stays-at-completion").onCompletion().log("done").end().log("works");
     }

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outage;
+
+import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.ConsumerTable;
+import java.util.Collection;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.spi.CamelInternalProcessorAdvice;
+import org.apache.camel.spi.InternalProcessor;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Refuses the exchanges that the consumer of a plain {@code master:} route begins after its term. camel-master stops
+ * that consumer only when it hears of the loss, so a leader that wakes from a freeze could otherwise work beside the
+ * next one. Thread-safe.
+ *
+ * <p>The gate guards only the sources to which a refusal does no harm, and which {@link EndedTermCheck} does not cover:
+ * a schedule has no item, and {@link DebeziumRefusal} leaves a refused row to the next leader. A route with a
+ * RedlockLeadershipPolicy needs no gate, because that policy refuses such exchanges itself.
+ */
+public final class FormerLeaderGate extends LifecycleStrategySupport {
+
+    private FormerLeaderGate() {}
+
+    /** Guards the routes that start after the first call. */
+    public static synchronized void addTo(CamelContext context) {
+        if (context.getLifecycleStrategies().stream().noneMatch(FormerLeaderGate.class::isInstance)) {
+            context.addLifecycleStrategy(new FormerLeaderGate());
+        }
+    }
+
+    @Override
+    public void onRoutesAdd(Collection<Route> routes) {
+        for (Route route : routes) {
+            if (RouteLeadership.governs(route)
+                    && !RouteLeadership.hasPolicy(route)
+                    && route.getProcessor() instanceof InternalProcessor entry
+                    && entry.getAdvice(Refusal.class) == null) {
+                String namespace =
+                        RouteNamespaces.namespacesOf(route).findFirst().orElseThrow();
+                if (ConsumerTable.isScheduler(route.getEndpoint()) || DebeziumRefusal.attachTo(route, namespace)) {
+                    entry.addAdvice(new Refusal(route));
+                }
+            }
+        }
+    }
+
+    /** Runs before the first step of the route. */
+    private record Refusal(Route route) implements CamelInternalProcessorAdvice<Object> {
+
+        @Override
+        public @Nullable Object before(Exchange exchange) {
+            RouteLeadership.of(route)
+                    .filter(leadership -> leadership.token().get().isEmpty())
+                    .ifPresent(ended -> RouteLeadership.refuse(
+                            route, exchange, new LeadershipLostException(ended.namespace(), route.getRouteId())));
+            return null;
+        }
+
+        @Override
+        public void after(Exchange exchange, @Nullable Object state) {}
+
+        @Override
+        public boolean hasState() {
+            return false;
+        }
+    }
+}
