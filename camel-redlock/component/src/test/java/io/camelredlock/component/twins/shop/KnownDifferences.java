@@ -17,9 +17,7 @@ public final class KnownDifferences {
 
     public static Twins<TwinCase> twins() {
         return new Twins<TwinCase>()
-                .allow(
-                        "Outside a transaction, the route may continue on another thread.",
-                        KnownDifferences::isOtherThread)
+                .allow("Outside a transaction, a job may continue on another thread.", KnownDifferences::isOtherThread)
                 .allow(
                         "Camel's meters, `CamelToEndpoint` and `CamelFailureEndpoint` name the `redlock:` endpoint.",
                         KnownDifferences::namesOurEndpoint)
@@ -43,7 +41,7 @@ public final class KnownDifferences {
     private static boolean isOtherThread(TwinCase played, Difference found) {
         return !played.isTransacted()
                 && played.ending() != Ending.REQUIRES_NEW
-                && (STEPS.contains(played.feature()) || played.feature() == Feature.POLICY)
+                && played.feature() == Feature.TICK
                 && found.aspect().endsWith(" thread-local");
     }
 
