@@ -2,6 +2,7 @@
   <bean name="cluster" type="io.camelredlock.component.RedlockClusterService">
     <properties>
       <property key="nodes" value="{{redis.nodes}}"/>
+      <property key="keyPrefix" value="redlock-shop:"/>
     </properties>
   </bean>
   <route id="orders">

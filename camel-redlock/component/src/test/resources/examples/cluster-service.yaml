@@ -3,6 +3,7 @@
       type: io.camelredlock.component.RedlockClusterService
       properties:
         nodes: "{{redis.nodes}}"
+        keyPrefix: "redlock-shop:"
 - route:
     id: orders
     from:

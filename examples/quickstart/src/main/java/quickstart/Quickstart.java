@@ -13,6 +13,7 @@ public class Quickstart extends RouteBuilder {
         String nodes = System.getProperty("nodes");
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes != null ? nodes : RedisNodes.start(1).addresses());
+        cluster.setKeyPrefix("redlock-quickstart:");
         Main main = new Main();
         // Camel's default strategy adds a shutdown hook, which can block the one below for a minute.
         main.setShutdownStrategy(new SimpleMainShutdownStrategy());

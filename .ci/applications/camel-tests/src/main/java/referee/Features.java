@@ -37,6 +37,7 @@ final class Features extends ModelLifecycleStrategySupport {
     static void addTo(CamelContext context) {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(System.getProperty("nodes"));
+        service.setKeyPrefix("redlock:");
         // On a busy machine, a lease that expires would hide that it was left, and a pause would cost a takeover wait.
         service.setTtl(120_000);
         service.setNodeTimeout(10_000L);

@@ -49,6 +49,7 @@ final class BalancedMembers implements AutoCloseable {
         context.disableJMX();
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(redis.addresses());
+        service.setKeyPrefix("redlock:");
         service.setBalance(balance);
         context.addService(service);
         context.getManagementStrategy().addEventNotifier(new EventNotifierSupport() {

@@ -82,6 +82,7 @@ final class IdleCost {
     private static RedlockClusterService service(RedisNodes redis, Takeover mode) {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(redis.addresses());
+        service.setKeyPrefix("redlock:");
         service.setTakeover(mode);
         if (mode == Takeover.ROLL_CALL) {
             service.getConfiguration().setAddressLag(10_000L);

@@ -25,6 +25,7 @@ final class NewKeys implements Contestant {
         context.disableJMX();
         RedlockComponent redlock = context.getComponent("redlock", RedlockComponent.class);
         redlock.getConfiguration().setNodes(addresses);
+        redlock.getConfiguration().setKeyPrefix("redlock:");
         context.addService(repository);
         context.start();
     }

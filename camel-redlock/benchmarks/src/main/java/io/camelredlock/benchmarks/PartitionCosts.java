@@ -72,6 +72,7 @@ final class PartitionCosts {
         context.disableJMX();
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(redis.addresses());
+        service.setKeyPrefix("redlock:");
         service.setBalance(true);
         context.addService(service);
         for (int number = 0; number < partitions; number++) {

@@ -60,6 +60,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "hostnameVerifier": getOrCreateConfiguration(target).setHostnameVerifier(property(camelContext, javax.net.ssl.HostnameVerifier.class, value)); return true;
         case "keyprefix":
         case "keyPrefix": getOrCreateConfiguration(target).setKeyPrefix(property(camelContext, java.lang.String.class, value)); return true;
+        case "keyprefixaswritten":
+        case "keyPrefixAsWritten": getOrCreateConfiguration(target).setKeyPrefixAsWritten(property(camelContext, boolean.class, value)); return true;
         case "lazystartproducer":
         case "lazyStartProducer": target.setLazyStartProducer(property(camelContext, boolean.class, value)); return true;
         case "maxttl":
@@ -135,6 +137,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "hostnameVerifier": return javax.net.ssl.HostnameVerifier.class;
         case "keyprefix":
         case "keyPrefix": return java.lang.String.class;
+        case "keyprefixaswritten":
+        case "keyPrefixAsWritten": return boolean.class;
         case "lazystartproducer":
         case "lazyStartProducer": return boolean.class;
         case "maxttl":
@@ -211,6 +215,8 @@ public class RedlockComponentConfigurer extends PropertyConfigurerSupport implem
         case "hostnameVerifier": return getOrCreateConfiguration(target).getHostnameVerifier();
         case "keyprefix":
         case "keyPrefix": return getOrCreateConfiguration(target).getKeyPrefix();
+        case "keyprefixaswritten":
+        case "keyPrefixAsWritten": return getOrCreateConfiguration(target).isKeyPrefixAsWritten();
         case "lazystartproducer":
         case "lazyStartProducer": return target.isLazyStartProducer();
         case "maxttl":

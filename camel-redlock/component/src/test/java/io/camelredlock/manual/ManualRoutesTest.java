@@ -77,6 +77,7 @@ final class ManualRoutesTest {
         if (camel.getRegistry().findByType(RedlockClusterService.class).isEmpty()) {
             RedlockClusterService service = new RedlockClusterService();
             service.setNodes(DeadNodes.dead(1));
+            service.setKeyPrefix("redlock:");
             service.setPartitions(sample.snippet().code().contains("{{partition}}") ? Map.of("tenant", "2") : Map.of());
             camel.addService(service);
         }

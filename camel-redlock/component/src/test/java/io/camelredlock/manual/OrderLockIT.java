@@ -21,6 +21,7 @@ final class OrderLockIT {
         try (RedisNodes redis = RedisNodes.start(1);
                 CamelContext camel = new DefaultCamelContext()) {
             cluster.setNodes(redis.addresses());
+            cluster.setKeyPrefix("redlock:");
             camel.addService(cluster);
             camel.getRegistry().bind("orders", (Processor)
                     exchange -> exchange.getIn().setHeader(Exchange.HTTP_RESPONSE_CODE, 200));

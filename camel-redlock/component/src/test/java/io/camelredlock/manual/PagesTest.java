@@ -112,7 +112,7 @@ final class PagesTest {
         List<String> settings = Repository.read(tested)
                 .lines()
                 .map(line -> "`" + line.replace("camel.cluster.redlock.", "").replace(" ", "") + "`")
-                .filter(setting -> !setting.startsWith("`nodes="))
+                .filter(setting -> !setting.matches("`(nodes|key-prefix)=.*"))
                 .toList();
 
         assertThat(ManualPage.of("src-docs/redis/settings.md").text().lines())

@@ -114,6 +114,7 @@ final class BootAggregatorIT {
 
     private CamelContext start(String name, String table, Function<AggregateDefinition, ProcessorDefinition<?>> rest) {
         Map<String, String> properties = LeaderChangeDrill.properties(nodes.addresses());
+        properties.put("camel.cluster.redlock.key-prefix", "redlock:");
         properties.put(SpringBoot.DATABASE, database);
         properties.put("spring.artemis.embedded.enabled", "false");
         properties.put("spring.main.banner-mode", "off");

@@ -49,6 +49,7 @@ final class SpringBoot implements Platform {
     @Override
     public Member start(Application application, String nodes, boolean startsRoutes) {
         Map<String, String> properties = LeaderChangeDrill.properties(nodes);
+        properties.put("camel.cluster.redlock.key-prefix", "redlock:");
         properties.putAll(addresses(application));
         properties.putAll(application.row().springProperties());
         properties.putAll(application.properties());

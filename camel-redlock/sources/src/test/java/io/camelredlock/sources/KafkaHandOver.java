@@ -101,6 +101,7 @@ final class KafkaHandOver {
         Member() throws Exception {
             RedlockClusterService cluster = new RedlockClusterService();
             cluster.setNodes(nodes);
+            cluster.setKeyPrefix("redlock:");
             camel.addService(cluster);
             kafka.placeholders().forEach(camel.getPropertiesComponent()::addInitialProperty);
             String uri = Row.of("Kafka")

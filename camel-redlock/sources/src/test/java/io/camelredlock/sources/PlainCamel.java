@@ -14,6 +14,7 @@ final class PlainCamel implements Platform {
         CamelContext camel = new DefaultCamelContext();
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes);
+        cluster.setKeyPrefix("redlock:");
         cluster.setClusterId("shop");
         camel.addService(cluster);
         application.properties().forEach(camel.getPropertiesComponent()::addInitialProperty);

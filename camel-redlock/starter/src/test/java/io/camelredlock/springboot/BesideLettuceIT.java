@@ -52,7 +52,10 @@ final class BesideLettuceIT {
             return new SpringApplicationBuilder(Shop.class)
                     .web(WebApplicationType.NONE)
                     // The properties file of the other tests turns Spring Data off.
-                    .properties("spring.config.name=none", "spring.data.redis.url=redis://" + address)
+                    .properties(
+                            "spring.config.name=none",
+                            "camel.cluster.redlock.key-prefix=redlock:",
+                            "spring.data.redis.url=redis://" + address)
                     .properties(properties)
                     .run();
         }

@@ -17,6 +17,7 @@ final class EngineHealthTest {
         try (CamelContext context = new DefaultCamelContext()) {
             RedlockClusterService service = new RedlockClusterService();
             service.setNodes("127.0.0.1:1");
+            service.setKeyPrefix("redlock:");
             service.setHealthCheckMode("startup");
             service.setCamelContext(context);
             context.build();

@@ -141,6 +141,7 @@ final class GlobalTlsIT {
                         CamelAutoConfiguration.class))
                 .withPropertyValues(
                         "camel.cluster.redlock.enabled=true",
+                        "camel.cluster.redlock.key-prefix=redlock:",
                         "camel.cluster.redlock.connect-timeout=60s",
                         "spring.data.redis.url=redis://127.0.0.1:" + server.getLocalPort(),
                         "spring.data.redis.ssl." + (bundle ? "bundle=redis" : "enabled=true"),
@@ -167,6 +168,7 @@ final class GlobalTlsIT {
                 .withBean("names", HostnameVerifier.class, () -> (host, session) -> host.equals("localhost"))
                 .withPropertyValues(
                         prefix + "nodes=rediss://localhost:" + server.getLocalPort(),
+                        prefix + "key-prefix=redlock:",
                         prefix + "connect-timeout=60s",
                         prefix + "use-global-ssl-context-parameters=true",
                         verifier ? prefix + "hostname-verifier=#bean:names" : "",
@@ -188,6 +190,7 @@ final class GlobalTlsIT {
     private String[] service(boolean global) {
         return new String[] {
             "camel.cluster.redlock.nodes=rediss://127.0.0.1:" + server.getLocalPort(),
+            "camel.cluster.redlock.key-prefix=redlock:",
             "camel.cluster.redlock.connect-timeout=60s",
             "camel.cluster.redlock.use-global-ssl-context-parameters=" + global
         };

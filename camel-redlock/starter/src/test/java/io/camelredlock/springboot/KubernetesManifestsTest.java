@@ -50,7 +50,7 @@ final class KubernetesManifestsTest {
         environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
 
         assertThat(SpringOptions.read(environment, "camel.cluster.redlock", RedlockClusterService.class))
-                .containsOnlyKeys("nodes", "healthCheckMode", "healthCheckStartupLimit")
+                .containsOnlyKeys("nodes", "keyPrefix", "healthCheckMode", "healthCheckStartupLimit")
                 .containsEntry("healthCheckMode", "startup");
     }
 

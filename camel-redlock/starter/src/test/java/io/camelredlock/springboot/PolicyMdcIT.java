@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.testkit.RedisNodes;
 import org.apache.camel.CamelContext;
@@ -23,9 +24,10 @@ class PolicyMdcIT {
         policy.setResource("block");
         try (RedisNodes nodes = RedisNodes.start(1);
                 CamelContext camel = new DefaultCamelContext()) {
-            camel.getComponent("redlock", RedlockComponent.class)
-                    .getConfiguration()
-                    .setNodes(nodes.addresses());
+            RedlockConfiguration options =
+                    camel.getComponent("redlock", RedlockComponent.class).getConfiguration();
+            options.setNodes(nodes.addresses());
+            options.setKeyPrefix("redlock:");
             RouteBuilder.addRoutes(
                     camel,
                     r -> r.from("timer:never?delay=600000")

@@ -62,7 +62,7 @@ final class RedlockBeanIT {
     @ValueSource(strings = {"camel.cluster.redlock", "camel.component.redlock"})
     void aBeanGetsTheEngineOfTheRoutesBeforeCamelStarts(String prefix) {
         application
-                .withPropertyValues(prefix + ".nodes=${REDIS_URL}")
+                .withPropertyValues(prefix + ".nodes=${REDIS_URL}", prefix + ".key-prefix=redlock:")
                 .withBean(Routes.class)
                 .run(context -> {
                     Redlock injected = context.getBean(Routes.class).redlock;
@@ -113,6 +113,7 @@ final class RedlockBeanIT {
     private RedlockClusterService service() {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(url);
+        service.setKeyPrefix("redlock:");
         return service;
     }
 

@@ -34,7 +34,8 @@ final class RedlockComponentAutoConfigurationTest {
     @Test
     void nodesMayBeAList() {
         application
-                .withPropertyValues(PREFIX + "nodes[0]=r1:6379", PREFIX + "nodes[1]=r2:6379")
+                .withPropertyValues(
+                        PREFIX + "nodes[0]=r1:6379", PREFIX + "nodes[1]=r2:6379", PREFIX + "key-prefix=shop:")
                 .run(context -> assertThat(context.getBean(CamelContext.class)
                                 .getComponent("redlock", RedlockComponent.class)
                                 .getConfiguration()
@@ -58,6 +59,7 @@ final class RedlockComponentAutoConfigurationTest {
         reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes("127.0.0.1:" + reserved.getLocalPort());
+        service.setKeyPrefix("redlock:");
         SSLContextParameters tls = new SSLContextParameters();
         application
                 .withBean("mine", RedlockClusterService.class, () -> service)
@@ -74,15 +76,18 @@ final class RedlockComponentAutoConfigurationTest {
 
     @Test
     void keepsTheComponentsDefaults() {
-        application.withPropertyValues(PREFIX + "nodes=r1:6379").run(context -> {
-            RedlockConfiguration defaults = new RedlockConfiguration();
-            defaults.setNodes("r1:6379");
-            assertThat(context.getBean(CamelContext.class)
-                            .getComponent("redlock", RedlockComponent.class)
-                            .getConfiguration())
-                    .usingRecursiveComparison()
-                    .isEqualTo(defaults);
-        });
+        application
+                .withPropertyValues(PREFIX + "nodes=r1:6379", PREFIX + "key-prefix=shop:")
+                .run(context -> {
+                    RedlockConfiguration defaults = new RedlockConfiguration();
+                    defaults.setNodes("r1:6379");
+                    defaults.setKeyPrefix("shop:");
+                    assertThat(context.getBean(CamelContext.class)
+                                    .getComponent("redlock", RedlockComponent.class)
+                                    .getConfiguration())
+                            .usingRecursiveComparison()
+                            .isEqualTo(defaults);
+                });
     }
 
     @Test

@@ -35,7 +35,7 @@ final class SpringOptionsTest {
     private ApplicationContextRunner application(String prefix) {
         return new ApplicationContextRunner()
                 .withBean("tokens", RedisCredentialsProvider.class, () -> tokens)
-                .withPropertyValues(prefix + ".nodes=localhost:1")
+                .withPropertyValues(prefix + ".nodes=localhost:1", prefix + ".key-prefix=shop:")
                 .withConfiguration(
                         prefix.equals(SERVICE)
                                 ? AutoConfigurations.of(RedlockClusterServiceAutoConfiguration.class)

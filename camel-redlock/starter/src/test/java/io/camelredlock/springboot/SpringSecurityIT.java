@@ -75,7 +75,9 @@ final class SpringSecurityIT {
                                 Shop.class, Stock.class, Orders.class)
                         .web(WebApplicationType.SERVLET)
                         .properties("server.address=127.0.0.1", "server.port=0")
-                        .properties("camel.component.redlock.nodes=" + redis.addresses())
+                        .properties(
+                                "camel.component.redlock.nodes=" + redis.addresses(),
+                                "camel.component.redlock.key-prefix=redlock:")
                         .run()) {
             assertThat(spring.getBean(CamelContext.class).hasComponent("redlock"))
                     .isNull();

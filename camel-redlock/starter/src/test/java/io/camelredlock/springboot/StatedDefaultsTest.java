@@ -53,7 +53,6 @@ final class StatedDefaultsTest {
 
         assertThat(page("redis/settings"))
                 .contains(
-                        "| `key-prefix` | `" + defaults.getKeyPrefix() + "` |",
                         "| `ttl` | `" + defaults.getTtl() / 1000 + "s` |",
                         "| `timeout` | `" + defaults.getTimeout() / 1000 + "s` |");
     }

@@ -149,6 +149,7 @@ final class ClientMain implements ElectionListener {
     private void join(String addresses, int namespaces) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(addresses);
+        service.setKeyPrefix("redlock:");
         DefaultCamelContext context = new DefaultCamelContext();
         context.disableJMX();
         context.addService(service);

@@ -27,6 +27,7 @@ public final class Application implements AutoCloseable {
     public Application(String redis, RoutesBuilder routes) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(redis);
+        service.setKeyPrefix("redlock:");
         context.disableJMX();
         context.addService(service);
         context.addRoutes(routes);

@@ -45,6 +45,7 @@ final class ComparedCamel {
     private static CamelClusterService redlock(String nodes) {
         RedlockClusterService redlock = new RedlockClusterService();
         redlock.setNodes(nodes);
+        redlock.setKeyPrefix("redlock:");
         return redlock;
     }
 }

@@ -175,6 +175,7 @@ public final class RouteMember {
     private static RedlockClusterService redlock(Service service, String address) {
         RedlockClusterService redlock = new RedlockClusterService();
         redlock.setNodes(address);
+        redlock.setKeyPrefix("redlock:");
         switch (service) {
             case REDLOCK_BALANCED -> redlock.setBalance(true);
             case REDLOCK_CLUSTER_ACTIONS -> redlock.setClusterActions(true);

@@ -84,7 +84,8 @@ public final class StartingMember {
                     .run(
                             "--spring.main.banner-mode=off",
                             "--logging.level.root=off",
-                            "--camel.cluster.redlock.nodes=" + address)
+                            "--camel.cluster.redlock.nodes=" + address,
+                            "--camel.cluster.redlock.key-prefix=redlock:")
                     .getBean(CamelContext.class);
         }
     }

@@ -38,6 +38,7 @@ final class InboxMember extends RouteBuilder {
         }
         if (release != Release.OLD) {
             main.addInitialProperty("camel.cluster.redlock.nodes", System.getProperty("redis"));
+            main.addInitialProperty("camel.cluster.redlock.key-prefix", "redlock:");
         }
         if (release == Release.NESTED) {
             main.configure().addConfiguration(TwoMasters.class);

@@ -32,6 +32,7 @@ final class PartitionJvm extends RouteBuilder {
         CamelContext context = new DefaultCamelContext();
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(arguments[0]);
+        service.setKeyPrefix("redlock:");
         service.setMemberId(arguments[1]);
         service.setTtl(Long.parseLong(arguments[2]));
         String template = arguments[3];

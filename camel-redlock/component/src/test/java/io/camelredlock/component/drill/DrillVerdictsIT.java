@@ -72,6 +72,7 @@ final class DrillVerdictsIT {
         assertSound(bench, inbox, nodes -> {
             RedlockClusterService cluster = new RedlockClusterService();
             cluster.setNodes(nodes);
+            cluster.setKeyPrefix("redlock:");
             Main main = new Main();
             main.bind("cluster", cluster);
             main.configure().addLambdaRouteBuilder(routes -> store(routes.from("master:inbox:file:" + inbox), bench));

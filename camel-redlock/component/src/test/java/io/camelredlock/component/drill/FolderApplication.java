@@ -34,6 +34,7 @@ final class FolderApplication {
     FolderApplication(Path parent, String fileOptions, int stepMillis, String... clusterOptions) throws IOException {
         folder = Files.createTempDirectory(parent, "application");
         List<String> properties = new ArrayList<>(List.of("options=" + fileOptions, "step=" + stepMillis));
+        properties.add(PREFIX + "key-prefix=redlock:");
         List.of(clusterOptions).forEach(option -> properties.add(PREFIX + option));
         Files.write(folder.resolve("application.properties"), properties);
         Files.createDirectory(folder.resolve("inbox"));

@@ -134,6 +134,7 @@ final class CostOfChecksTest {
             context.build();
             RedlockClusterService service = new RedlockClusterService();
             service.setNodes(DeadNodes.dead(1));
+            service.setKeyPrefix("redlock:");
             context.addService(service);
             AtomicLong bytes = new AtomicLong();
             List<LifecycleStrategy> listeners = context.getLifecycleStrategies();

@@ -54,6 +54,7 @@ final class RouteFindingsTest {
         context.disableJMX();
         context.setAutoStartup(false);
         service.setNodes(DeadNodes.dead(1));
+        service.setKeyPrefix("redlock:");
     }
 
     @AfterEach

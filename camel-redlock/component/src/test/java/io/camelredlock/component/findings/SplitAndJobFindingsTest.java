@@ -148,6 +148,7 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
         RedlockComponent other = new RedlockComponent();
         RedlockClusterService elsewhere = new RedlockClusterService();
         elsewhere.setNodes(DeadNodes.dead(2));
+        elsewhere.setKeyPrefix("redlock:");
         elsewhere.setCamelContext(member.context);
         other.setClusterService(elsewhere);
         member.context.addComponent("other", other);

@@ -30,6 +30,7 @@ public final class StandbyJvm {
     public static void main(String[] arguments) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(arguments[0]);
+        service.setKeyPrefix("redlock:");
         service.setTtl(Long.parseLong(arguments[2]));
         if (Boolean.parseBoolean(arguments[1])) {
             service.setBalance(true);

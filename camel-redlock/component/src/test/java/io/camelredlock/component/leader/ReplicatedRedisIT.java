@@ -77,7 +77,17 @@ final class ReplicatedRedisIT {
 
     private CamelContext member(RedisNodes nodes) {
         Main main = new Main();
-        Map.of("nodes", nodes.addresses(), "ttl", "4s", "password", "data", "sentinel-password", "watch")
+        Map.of(
+                        "nodes",
+                        nodes.addresses(),
+                        "key-prefix",
+                        "redlock:",
+                        "ttl",
+                        "4s",
+                        "password",
+                        "data",
+                        "sentinel-password",
+                        "watch")
                 .forEach((option, value) -> main.addInitialProperty("camel.cluster.redlock." + option, value));
         main.configure()
                 .addRoutesBuilder(TestRoutes.of(r -> r.from("master:orders:timer:work?delay=0&period=50")

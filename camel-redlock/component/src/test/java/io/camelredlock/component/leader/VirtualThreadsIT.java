@@ -66,6 +66,7 @@ class VirtualThreadsIT {
     private static CamelContext memberOf(String nodes) throws Exception {
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setNodes(nodes);
+        cluster.setKeyPrefix("redlock:");
         CamelContext camel = new DefaultCamelContext();
         camel.addService(cluster);
         return camel;

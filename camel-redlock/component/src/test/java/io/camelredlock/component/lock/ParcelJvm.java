@@ -52,6 +52,7 @@ final class ParcelJvm extends RouteBuilder {
         context.disableJMX();
         RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
         component.getConfiguration().setNodes(arguments[0]);
+        component.getConfiguration().setKeyPrefix("redlock:");
         component.getConfiguration().setPreset(arguments[3]);
         context.addComponent(
                 "jms",

@@ -51,6 +51,7 @@ final class SoakMember {
         context.disableJMX();
         RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
         component.getConfiguration().setNodes(arguments[0]);
+        component.getConfiguration().setKeyPrefix("redlock:");
         component.getConfiguration().setTtl(TTL.toMillis());
         SoakMember member = new SoakMember(Path.of(arguments[1]), Integer.parseInt(arguments[2]));
         context.addRoutes(member.routes());

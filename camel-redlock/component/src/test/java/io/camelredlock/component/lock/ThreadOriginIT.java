@@ -59,12 +59,10 @@ final class ThreadOriginIT {
 
     @BeforeEach
     void configureTheComponentOnceItExists() {
-        camel.getRegistry()
-                .bind(
-                        "nodes",
-                        ComponentCustomizer.forType(
-                                RedlockComponent.class,
-                                component -> component.getConfiguration().setNodes(nodes.addresses())));
+        camel.getRegistry().bind("nodes", ComponentCustomizer.forType(RedlockComponent.class, component -> {
+            component.getConfiguration().setNodes(nodes.addresses());
+            component.getConfiguration().setKeyPrefix("redlock:");
+        }));
     }
 
     @BeforeEach
@@ -94,6 +92,7 @@ final class ThreadOriginIT {
     private RedlockClusterService addService() throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(nodes.addresses());
+        service.setKeyPrefix("redlock:");
         camel.addService(service);
         return service;
     }
@@ -286,6 +285,7 @@ final class ThreadOriginIT {
         early.disableJMX();
         RedlockComponent component = early.getComponent("redlock", RedlockComponent.class);
         component.getConfiguration().setNodes(nodes.addresses());
+        component.getConfiguration().setKeyPrefix("redlock:");
         component.start();
         return early;
     }

@@ -135,6 +135,7 @@ final class DayInTheLifeIT {
     private static DefaultCamelContext leaderOn(RedisNodes nodes) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(nodes.addresses());
+        service.setKeyPrefix("redlock:");
         service.setMemberId("a");
         DefaultCamelContext context = new DefaultCamelContext();
         context.disableJMX();

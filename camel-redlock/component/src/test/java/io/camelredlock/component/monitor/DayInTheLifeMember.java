@@ -26,6 +26,7 @@ final class DayInTheLifeMember extends RouteBuilder {
     public static void main(String[] arguments) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(arguments[0]);
+        service.setKeyPrefix("redlock:");
         service.setMemberId("b");
         DayInTheLifeMember member = new DayInTheLifeMember();
         DefaultCamelContext context = new DefaultCamelContext();

@@ -128,6 +128,7 @@ final class DurationOptionsTest {
     @Test
     void optionsOfTheComponentMayBeWrittenInAnyCase() throws Exception {
         main.addInitialProperty("camel.component.redlock.NODES", dead(1));
+        main.addInitialProperty("camel.component.redlock.KEYPREFIX", "redlock:");
         main.start();
 
         assertThat(component().getConfiguration().getNodes()).isEqualTo(dead(1));
@@ -151,6 +152,7 @@ final class DurationOptionsTest {
     void singleOptionsOverrideAConfigurationObject() throws Exception {
         RedlockConfiguration shared = new RedlockConfiguration();
         shared.setNodes(dead(1));
+        shared.setKeyPrefix("redlock:");
         shared.setTtl(20_000);
         main.bind("shared", shared);
         main.addInitialProperty("camel.component.redlock.client-name", "orders");

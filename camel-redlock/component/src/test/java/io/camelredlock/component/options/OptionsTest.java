@@ -107,6 +107,7 @@ final class OptionsTest {
         try (DefaultCamelContext context = new DefaultCamelContext()) {
             RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
             component.getConfiguration().setNodes(dead(1));
+            component.getConfiguration().setKeyPrefix("redlock:");
             addRoute(dsl, options, context);
             context.start();
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.OnLost;
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.RedlockPolicyConfigurer;
 import java.nio.file.Files;
@@ -100,9 +101,10 @@ final class PolicyOptionsTest {
             context.getPropertiesComponent()
                     .setInitialProperties(asProperties(
                             Map.of("kind", "order", "language", "simple", "component", "redlock", "separator", ";")));
-            context.getComponent("redlock", RedlockComponent.class)
-                    .getConfiguration()
-                    .setNodes(dead(1));
+            RedlockConfiguration options =
+                    context.getComponent("redlock", RedlockComponent.class).getConfiguration();
+            options.setNodes(dead(1));
+            options.setKeyPrefix("redlock:");
             context.addRoutes(new RouteBuilder() {
                 @Override
                 public void configure() {

@@ -42,6 +42,7 @@ final class RedlockComponentTest {
     void createComponent() {
         context.disableJMX();
         service.setNodes(NOBODY);
+        service.setKeyPrefix("redlock:");
         component = context.getComponent("redlock", RedlockComponent.class);
     }
 
@@ -70,6 +71,11 @@ final class RedlockComponentTest {
             public String getNodes() {
                 return NOBODY;
             }
+
+            @Override
+            public String getKeyPrefix() {
+                return "redlock:";
+            }
         });
         context.start();
 
@@ -89,6 +95,7 @@ final class RedlockComponentTest {
     void ofSeveralClusterServicesOneMustBeChosen() throws Exception {
         RedlockClusterService second = new RedlockClusterService();
         second.setNodes(dead(2));
+        second.setKeyPrefix("redlock:");
         context.addService(service);
         context.addService(second);
         context.start();
@@ -101,7 +108,7 @@ final class RedlockComponentTest {
 
     @Test
     void anEngineOfItsOwnIsClosedWithTheComponent() throws Exception {
-        component.getConfiguration().setNodes(NOBODY);
+        useOwnEngine();
         context.start();
         CamelEngine own = engineOf(component);
 
@@ -173,7 +180,7 @@ final class RedlockComponentTest {
 
     @Test
     void usesGlobalTlsOnRequestUnlessItHasItsOwn() {
-        component.getConfiguration().setNodes(NOBODY);
+        useOwnEngine();
         context.setSSLContextParameters(unusableTls("global"));
         assertThat(options().connection().sslSocketFactory()).isNull();
 
@@ -182,6 +189,11 @@ final class RedlockComponentTest {
 
         component.getConfiguration().setSslContextParameters(unusableTls("own"));
         assertThatThrownBy(this::options).hasMessageContaining("own");
+    }
+
+    private void useOwnEngine() {
+        component.getConfiguration().setNodes(NOBODY);
+        component.getConfiguration().setKeyPrefix("redlock:");
     }
 
     private EngineOptions options() {
@@ -215,7 +227,7 @@ final class RedlockComponentTest {
         "redlock:a?minHold=2s&maxHold=1s, minHold"
     })
     void badOptionsStopTheStart(String uri, String rule) throws Exception {
-        component.getConfiguration().setNodes(NOBODY);
+        useOwnEngine();
         context.addRoutes(direct(uri));
 
         assertThatThrownBy(context::start).hasStackTraceContaining(rule);
@@ -243,7 +255,7 @@ final class RedlockComponentTest {
     @ParameterizedTest(name = "{0} = {1}")
     @MethodSource("badExchanges")
     void badHeadersFailTheExchangeBeforeAnythingIsSent(String header, Object value, String rule) throws Exception {
-        component.getConfiguration().setNodes(NOBODY);
+        useOwnEngine();
         context.addRoutes(direct("redlock:a"));
         context.start();
 
@@ -265,7 +277,7 @@ final class RedlockComponentTest {
         "redlock1.AAAA, UNREADABLE"
     })
     void rejectsAnInvalidHandoverString(String text, HandoverRefusedException.Reason reason) throws Exception {
-        component.getConfiguration().setNodes(NOBODY);
+        useOwnEngine();
         context.addRoutes(direct("redlock:a?operation=adopt"));
         context.start();
 

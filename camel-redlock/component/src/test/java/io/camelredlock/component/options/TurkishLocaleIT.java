@@ -67,6 +67,7 @@ final class TurkishLocaleIT {
             System.out.println("hasOtherDigits=" + "%d".formatted(1).equals("\u0661"));
             Main main = new Main();
             main.addInitialProperty("camel.component.redlock.nodes", nodes);
+            main.addInitialProperty("camel.component.redlock.key-prefix", "redlock:");
             main.addInitialProperty("camel.component.redlock.cluster-id", "blue");
             main.addInitialProperty("camel.component.redlock.MEMBERID", "first");
             main.configure()

@@ -4,6 +4,7 @@ package io.camelredlock.component.repository;
 import static io.camelredlock.component.repository.FolderSetup.FILE_NOOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.core.Marks;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNode;
@@ -133,9 +134,9 @@ final class FinishedFilesIT extends TwoOnceMembers {
     /** Also lets the first member reach Redis through the proxies. */
     private List<String> deliverFinished(int count) throws Exception {
         links = nodes.stream().map(RedisNode::newProxy).toList();
-        a.component()
-                .getConfiguration()
-                .setNodes(links.stream().map(FaultProxy::address).collect(Collectors.joining(",")));
+        RedlockConfiguration options = a.component().getConfiguration();
+        options.setNodes(links.stream().map(FaultProxy::address).collect(Collectors.joining(",")));
+        options.setKeyPrefix("redlock:");
         List.of(a, b).forEach(member -> member.component().getConfiguration().setClusterId("shared"));
         List<String> files = FolderSetup.deliver(folder, 0, count);
         b.start(r -> {});

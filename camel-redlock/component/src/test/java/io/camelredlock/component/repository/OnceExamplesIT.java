@@ -50,6 +50,7 @@ final class OnceExamplesIT {
     @BeforeEach
     void configure(RedisNodes nodes) {
         main.addInitialProperty("camel.component.redlock.nodes", nodes.addresses());
+        main.addInitialProperty("camel.component.redlock.key-prefix", "redlock:");
         main.addInitialProperty("inbox", inbox.toString());
         main.addInitialProperty("orders", "direct:orders");
         main.bind("work", (Processor)

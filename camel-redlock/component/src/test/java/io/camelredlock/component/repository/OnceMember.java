@@ -30,6 +30,7 @@ final class OnceMember implements AutoCloseable {
     OnceMember(String nodes) {
         context.disableJMX();
         component().getConfiguration().setNodes(nodes);
+        component().getConfiguration().setKeyPrefix("redlock:");
         context.getRegistry().bind("once", once);
         template = context.createProducerTemplate();
     }

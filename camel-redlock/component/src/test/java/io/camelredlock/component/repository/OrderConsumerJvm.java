@@ -2,6 +2,7 @@
 package io.camelredlock.component.repository;
 
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import java.io.File;
@@ -51,9 +52,10 @@ final class OrderConsumerJvm extends RouteBuilder {
         if (arguments[3].equals(RedisSetRepository.class.getSimpleName())) {
             repository = new RedisSetRepository(arguments[0]);
         } else {
-            context.getComponent("redlock", RedlockComponent.class)
-                    .getConfiguration()
-                    .setNodes(arguments[0]);
+            RedlockConfiguration options =
+                    context.getComponent("redlock", RedlockComponent.class).getConfiguration();
+            options.setNodes(arguments[0]);
+            options.setKeyPrefix("redlock:");
             repository = new RedlockIdempotentRepository("orders");
         }
         context.addRoutes(new OrderConsumerJvm(repository, new File(arguments[2])));

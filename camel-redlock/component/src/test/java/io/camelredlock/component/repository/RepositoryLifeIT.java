@@ -5,6 +5,7 @@ import static io.camelredlock.component.repository.TwoOnceMembers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.fixture.LockContext;
@@ -56,9 +57,10 @@ final class RepositoryLifeIT {
 
     @BeforeEach
     void connect(RedisNodes nodes) {
-        context.getComponent("redlock", RedlockComponent.class)
-                .getConfiguration()
-                .setNodes(nodes.addresses());
+        RedlockConfiguration options =
+                context.getComponent("redlock", RedlockComponent.class).getConfiguration();
+        options.setNodes(nodes.addresses());
+        options.setKeyPrefix("redlock:");
     }
 
     @AfterEach

@@ -69,6 +69,7 @@ final class RepositoryRulesIT {
     void refusesARouteThatIsAddedLaterBehindMaster() throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(REDIS.nodes().addresses());
+        service.setKeyPrefix("redlock:");
         member.context.addService(service);
         member.start(r -> IdempotentConsumerIT.once(r).stop());
         String uri = "master:files:" + FOLDERS.servers().uri("file", "in", "inProgressRepository=#once");
@@ -144,6 +145,7 @@ final class RepositoryRulesIT {
     void letsOnlyALeaderTakeAllFilesInSilence(String prefix, int warnings) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(REDIS.nodes().addresses());
+        service.setKeyPrefix("redlock:");
         member.context.addService(service);
         String uri = prefix + FOLDERS.servers().uri("file", "in", "noop=true&idempotentRepository=#once");
 

@@ -31,6 +31,7 @@ final class DeployedJvm {
         context.getShutdownStrategy().setTimeout(100);
         RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
         component.getConfiguration().setNodes(arguments[0]);
+        component.getConfiguration().setKeyPrefix("redlock:");
         component.getConfiguration().setTtl(TTL.toMillis());
         RouteBuilder.addRoutes(
                 context,

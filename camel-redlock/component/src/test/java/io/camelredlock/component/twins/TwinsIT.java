@@ -198,6 +198,7 @@ final class TwinsIT {
             if (nodes != null) {
                 RedlockClusterService service = new RedlockClusterService();
                 service.setNodes(nodes.addresses());
+                service.setKeyPrefix("redlock:");
                 context.addService(service);
             }
             context.addRoutes(routes);

@@ -16,6 +16,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -76,6 +77,8 @@ final class JobMembers implements AutoCloseable {
                         "spring.main.banner-mode=off",
                         "logging.level.root=warn")
                 .properties(properties)
+                // Default properties alone would not override the prefix in application.properties.
+                .initializers(TestPropertyValues.of(properties)::applyTo)
                 .run();
         started.add(member);
         return member;

@@ -59,7 +59,7 @@ final class PlaceholdersIT {
 
     @Test
     void warnsOfCamelsFormInThePrefixAndInTheClusterId(CapturedOutput log) {
-        assertWarnedAndKept("{{stage}}", log);
+        assertRefusedInPrefixAndKeptInClusterId("{{stage}}", log);
     }
 
     @Test
@@ -70,7 +70,7 @@ final class PlaceholdersIT {
                         .hasMessageContainingAll("CamelSecurityPolicyAutoConfiguration", "UNSET_STAGE");
             }
         } else {
-            assertWarnedAndKept("${UNSET_STAGE}", log);
+            assertRefusedInPrefixAndKeptInClusterId("${UNSET_STAGE}", log);
         }
     }
 
@@ -98,15 +98,14 @@ final class PlaceholdersIT {
         }
     }
 
-    private static void assertWarnedAndKept(String text, CapturedOutput log) {
+    private static void assertRefusedInPrefixAndKeptInClusterId(String text, CapturedOutput log) {
         try (JobMembers members = new JobMembers(1)) {
-            RedlockClusterService service = start(members, "redlock-" + text + ":", text);
+            assertThatThrownBy(() -> start(members, "redlock-" + text + ":", "shop"))
+                    .hasStackTraceContaining("keyPrefix [redlock-" + text + ":] contains a placeholder");
 
-            assertThat(warnings(log))
-                    .satisfiesExactly(
-                            line -> assertThat(line).contains("keyPrefix is [redlock-" + text + ":]", "two leaders"),
-                            line -> assertThat(line).contains("clusterId is [" + text + "]"));
-            assertThat(service.getKeyPrefix()).isEqualTo("redlock-" + text + ":");
+            RedlockClusterService service = start(members, "redlock:", text);
+
+            assertThat(warnings(log)).singleElement().asString().contains("clusterId is [" + text + "]");
             assertThat(service.getClusterId()).isEqualTo(text);
         }
     }

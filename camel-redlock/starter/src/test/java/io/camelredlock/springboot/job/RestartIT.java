@@ -53,7 +53,8 @@ final class RestartIT {
                 : members.start(
                         Jobs.class,
                         "camel.cluster.redlock.enabled=false",
-                        "camel.component.redlock.nodes=" + members.nodes.addresses());
+                        "camel.component.redlock.nodes=" + members.nodes.addresses(),
+                        "camel.component.redlock.key-prefix=redlock:");
         Redlock injected = member.getBean(Redlock.class);
         CamelContext camel = member.getBean(CamelContext.class);
         assertThatAllWorks(member);

@@ -267,7 +267,10 @@ final class StartWarningsIT {
     void aTtlThatIsTooLongNamesThePropertyThatAllowsIt(String owner, String ttl, String cure) {
         try (RedisNodes own = RedisNodes.start(1)) {
             ApplicationContextRunner application = application()
-                    .withPropertyValues("camel." + owner + ".redlock.nodes=" + own.addresses(), "shop.ttl=" + ttl);
+                    .withPropertyValues(
+                            "camel." + owner + ".redlock.nodes=" + own.addresses(),
+                            "camel." + owner + ".redlock.key-prefix=redlock:",
+                            "shop.ttl=" + ttl);
             assertThatFollowingTheAdviceStarts(application, application.withPropertyValues(cure), "set " + cure);
         }
     }
@@ -283,8 +286,11 @@ final class StartWarningsIT {
     @ParameterizedTest
     @CsvSource({"spring.aop.auto=false", "spring.aop.proxy-target-class=false"})
     void aStartWithoutProxiesNamesThePropertyThatTurnedThemOff(String obstacle) {
-        ApplicationContextRunner application =
-                application().withPropertyValues("camel.cluster.redlock.nodes=" + nodes.addresses(), "shop.ttl=5s");
+        ApplicationContextRunner application = application()
+                .withPropertyValues(
+                        "camel.cluster.redlock.nodes=" + nodes.addresses(),
+                        "camel.cluster.redlock.key-prefix=redlock:",
+                        "shop.ttl=5s");
         assertThatFollowingTheAdviceStarts(
                 application.withPropertyValues(obstacle), application, "Remove " + obstacle + ".");
     }

@@ -65,6 +65,7 @@ final class StopOfJvmIT {
         public static void main(String... arguments) throws Exception {
             RedlockClusterService service = new RedlockClusterService();
             service.setNodes(arguments[0]);
+            service.setKeyPrefix("redlock:");
             CamelContext camel = new DefaultCamelContext();
             camel.getShutdownStrategy().setTimeout(3600);
             camel.addService(service);

@@ -25,6 +25,7 @@ final class Member {
         RedlockClusterService cluster = new RedlockClusterService();
         cluster.setMemberId(name);
         cluster.setNodes(arguments[1]);
+        cluster.setKeyPrefix("redlock:");
         cluster.setResignWhenFailing(ShortLeases.FAILING_LIMIT.toMillis()); // An application allows about 30 s.
         cluster.setClusterActions(true); // Lets an operator pause the routes on all members.
         ShortLeases.applyTo(cluster); // An application keeps the defaults.

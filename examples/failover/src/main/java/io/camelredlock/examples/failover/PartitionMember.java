@@ -24,6 +24,7 @@ final class PartitionMember extends RouteBuilder {
     public static void main(String[] arguments) throws Exception {
         Main camel = new Main();
         camel.addProperty("camel.cluster.redlock.nodes", arguments[1]);
+        camel.addProperty("camel.cluster.redlock.key-prefix", "redlock:");
         camel.addProperty("camel.cluster.redlock.member-id", arguments[0]);
         camel.addProperty("camel.cluster.redlock.balance", "true");
         camel.addProperty("camel.cluster.redlock.partitions.shard", "12");

@@ -25,6 +25,7 @@ final class FolderMember extends RouteBuilder {
     public static void main(String[] arguments) throws Exception {
         Main camel = new Main();
         camel.addProperty("camel.component.redlock.nodes", arguments[1]);
+        camel.addProperty("camel.component.redlock.key-prefix", "redlock-folder:");
         camel.addProperty("inbox", arguments[2]);
         camel.bind("once", new RedlockIdempotentRepository("inbox"));
         camel.configure().addRoutesBuilder(new FolderMember(arguments[0], new FileLedger(Path.of(arguments[3]))));

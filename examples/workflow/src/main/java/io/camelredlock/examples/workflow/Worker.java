@@ -41,6 +41,7 @@ final class Worker {
     private static RedlockComponent redlock(Servers.Addresses servers) {
         RedlockComponent redlock = new RedlockComponent();
         redlock.getConfiguration().setNodes(servers.redis());
+        redlock.getConfiguration().setKeyPrefix("redlock:");
         redlock.getConfiguration().setTtl(WorkflowExample.TTL.toMillis());
         redlock.getConfiguration().setMaxTtl(WorkflowExample.MAX_TTL.toMillis());
         return redlock;

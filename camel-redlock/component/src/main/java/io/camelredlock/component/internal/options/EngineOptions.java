@@ -84,7 +84,7 @@ public record EngineOptions(
                 .credentialsProvider(settings.getCredentialsProvider())
                 .passwordOptional(settings.isPasswordOptional())
                 .protocol(settings.getProtocol())
-                .keyPrefix(settings.getKeyPrefix())
+                .keyPrefix(KeyPrefix.of(settings))
                 .hostnameVerifier(settings.getHostnameVerifier())
                 .connectTimeout(Duration.ofMillis(settings.getConnectTimeout()));
         ifSet(settings.getPreviousNodes(), list -> options.previousNodes(list));

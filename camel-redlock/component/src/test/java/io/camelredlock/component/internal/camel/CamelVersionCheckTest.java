@@ -39,6 +39,7 @@ final class CamelVersionCheckTest {
                 RedlockClusterService service = new RedlockClusterService();
                 service.setId(id);
                 service.setNodes(dead(1));
+                service.setKeyPrefix("redlock:");
                 context.addService(service);
             }
             context.start();

@@ -54,6 +54,7 @@ final class FindingsLogTest extends WithoutRedis {
         }
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(DeadNodes.dead(1));
+        service.setKeyPrefix("redlock:");
         context.addService(service);
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("a");
@@ -216,6 +217,7 @@ final class FindingsLogTest extends WithoutRedis {
     private void startStandingStill(Consumer<RouteBuilder> routes) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(DeadNodes.dead(1));
+        service.setKeyPrefix("redlock:");
         context.addService(service);
         context.setAutoStartup(false);
         outlineOf(routes);

@@ -37,6 +37,7 @@ final class StartWarningsTest extends WithoutRedis {
     void masterCannotControlTheSourceOfAKamelet(String from, int warnings) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(DeadNodes.dead(1));
+        service.setKeyPrefix("redlock:");
         context.addService(service);
 
         RouteOutline outline = outlineOf(r -> {

@@ -144,6 +144,7 @@ final class DurationUnitWarningsTest {
         RedlockIdempotentRepository repository = new RedlockIdempotentRepository("short-memory");
         repository.setRetention(retention);
         main.addInitialProperty("camel.component.redlock.nodes", dead(1));
+        main.addInitialProperty("camel.component.redlock.key-prefix", "redlock:");
         main.configure().addRoutesBuilder(new RouteBuilder() {
             @Override
             public void configure() {

@@ -56,7 +56,7 @@ final class EmbeddedRedisIT {
         String address = first.nodes().get(0).name();
 
         assertThat(log.text())
-                .contains("coordinates nothing beyond this process", "join with nodes=" + address)
+                .contains("coordinates nothing beyond this process", "join with keyPrefix=shop: and nodes=" + address)
                 .doesNotContain("sesame");
         Redlock second = member(address, shared);
         assertThat(second.acquire(second.request("order").retryCount(2))).isEmpty();
@@ -79,7 +79,7 @@ final class EmbeddedRedisIT {
             changes = " and protocol=RESP2" + (username.isEmpty() ? "" : " and passwordOptional=true");
             options.putAll(Map.of("protocol", "RESP2", "passwordOptional", !username.isEmpty()));
         }
-        assertThat(log.text()).contains("join with nodes=" + address + changes + System.lineSeparator());
+        assertThat(log.text()).contains("and nodes=" + address + changes + System.lineSeparator());
         Redlock second = member(address, options);
         assertThat(second.acquire(second.request("other").timeout(PATIENCE))).isPresent();
     }
@@ -132,6 +132,7 @@ final class EmbeddedRedisIT {
         CamelContext context = context();
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(nodes);
+        service.setKeyPrefix("redlock:");
         PropertyBindingSupport.build().withRemoveParameters(false).bind(context, service, options);
         context.addService(service);
         context.start();

@@ -24,6 +24,7 @@ import org.apache.camel.support.PluginHelper;
 import org.apache.camel.support.PropertyBindingSupport;
 import org.apache.camel.support.jsse.SSLContextParameters;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -36,6 +37,11 @@ final class EngineOptionsTest {
 
     private final DefaultCamelContext context = new DefaultCamelContext();
     private final RedlockClusterService service = new RedlockClusterService();
+
+    @BeforeEach
+    void setThePrefix() {
+        service.setKeyPrefix("redlock:");
+    }
 
     @AfterEach
     void stopContext() {

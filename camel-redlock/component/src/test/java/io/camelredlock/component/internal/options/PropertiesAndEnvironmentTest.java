@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
-import io.camelredlock.component.internal.engine.OptionConfigurer;
 import io.camelredlock.jedis.WireProtocol;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +47,9 @@ final class PropertiesAndEnvironmentTest {
     }
 
     private CamelContext started(Map<String, String> properties) throws Exception {
+        properties.keySet().stream()
+                .filter(key -> key.matches("(?i).*[.]nodes"))
+                .forEach(key -> main.addInitialProperty(key.replaceFirst("(?i)nodes$", "key-prefix"), "redlock:"));
         properties.forEach(main::addInitialProperty);
         main.start();
         return main.getCamelContext();
@@ -272,6 +274,7 @@ final class PropertiesAndEnvironmentTest {
     void aBeanOfTheRegistryWinsAndIsAddedOnce() throws Exception {
         RedlockClusterService bean = new RedlockClusterService();
         bean.setNodes(dead(1));
+        bean.setKeyPrefix("redlock:");
         main.bind("cluster", bean);
         CamelContext context = started(Map.of("camel.cluster.redlock.nodes", dead(2)));
 
@@ -378,25 +381,10 @@ final class PropertiesAndEnvironmentTest {
     void warnsOfAByteOrderMarkAndOfACommentInAValue(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(
                 folder.resolve("app.properties"),
-                "\uFEFFcamel.cluster.redlock.ttl = 4s\r\ncamel.cluster.redlock.key-prefix = shop: # ours\r\n");
+                "\uFEFFcamel.cluster.redlock.ttl = 4s\r\ncamel.cluster.redlock.cluster-id = shop # ours\r\n");
         main.setPropertyPlaceholderLocations("file:" + file);
         started(Map.of("camel.cluster.redlock.nodes", dead(1)));
 
-        assertThat(log.text()).contains("ttl is ignored", "byte order mark", "keyPrefix is [shop: # ours]");
-    }
-
-    /** The last prefix is what a reader of Latin-1, such as Spring Boot's, makes of a no-break space in UTF-8. */
-    @ParameterizedTest
-    @ValueSource(strings = {"shop: ", " shop:", "shop:\u00A0", "\u00A0shop:", "shop:\u202F", "\u00C2\u00A0shop:"})
-    void warnsOfAnySpaceAroundThePrefixAndKeepsIt(String prefix) {
-        RedlockClusterService service = new RedlockClusterService();
-        OptionConfigurer configurer = new OptionConfigurer(new BeanOptions(RedlockClusterService.class));
-        configurer.configure(null, service, "keyPrefix", "caf\u00E9 shop:", true);
-        assertThat(log.text()).doesNotContain("keyPrefix is");
-
-        configurer.configure(null, service, "keyPrefix", prefix, true);
-
-        assertThat(log.text()).contains("keyPrefix is [", "including spaces");
-        assertThat(service.getKeyPrefix()).isEqualTo(prefix);
+        assertThat(log.text()).contains("ttl is ignored", "byte order mark", "is [shop # ours]");
     }
 }

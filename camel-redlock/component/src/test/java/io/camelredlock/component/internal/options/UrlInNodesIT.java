@@ -130,6 +130,7 @@ final class UrlInNodesIT {
     void theStartupSummaryOfCamelMainMasksTheUrl(String key) {
         Main main = new Main();
         String url = url("app:" + PASSWORD + "@");
+        main.addInitialProperty(key.replace("nodes", "key-prefix"), "redlock:");
         main.addInitialProperty(key, url);
         main.start();
         try {
@@ -146,6 +147,7 @@ final class UrlInNodesIT {
 
     private Redlock start(String nodes) throws Exception {
         service.setNodes(nodes);
+        service.setKeyPrefix("redlock:");
         context.addService(service);
         context.start();
         service.getView("reports");

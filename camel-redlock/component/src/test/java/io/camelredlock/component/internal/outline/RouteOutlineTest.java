@@ -53,6 +53,7 @@ final class RouteOutlineTest extends WithoutRedis {
     void aComponentIsOursUnderAnyName() throws Exception {
         RedlockComponent renamed = new RedlockComponent();
         renamed.getConfiguration().setNodes(DeadNodes.dead(2));
+        renamed.getConfiguration().setKeyPrefix("redlock:");
         context.addComponent("locks", renamed);
 
         RouteOutline outline = outlineOf(r -> r.from("direct:in").to("locks:a?lockName=${body?.id}%&timeout=1s"));

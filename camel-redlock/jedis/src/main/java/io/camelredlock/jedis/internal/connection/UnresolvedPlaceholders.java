@@ -33,23 +33,13 @@ public final class UnresolvedPlaceholders {
         }
     }
 
-    public static void warnOfAny(JedisOptions options) {
-        warnIfIn("keyPrefix", options.keyPrefix(), ErrorReply.PRICE_OF_PREFIX);
-        warnIfIn(
-                "clusterId",
-                options.clusterId(),
-                "Stop all members before you change clusterId, or Redis refuses the new ones");
-    }
-
-    private static void warnIfIn(String option, String value, String price) {
-        if (ANY.matcher(value).find()) {
+    public static void warnOfClusterId(JedisOptions options) {
+        if (ANY.matcher(options.clusterId()).find()) {
             LOG.warn(
-                    "{} is [{}], so a placeholder has stayed in it as text. All stages with this mistake share that value, and"
+                    "clusterId is [{}], so a placeholder has stayed in it as text. All stages with this mistake share that value, and"
                             + " members without it have another. Set the variable, and write it as your runtime expects: ${NAME} on"
-                            + " Spring Boot. {}.",
-                    option,
-                    ErrorReply.printable(value),
-                    price);
+                            + " Spring Boot. Stop all members before you change clusterId, or Redis refuses the new ones.",
+                    ErrorReply.printable(options.clusterId()));
         }
     }
 
