@@ -1,4 +1,5 @@
 # An application with Spring Boot, camel-redlock-starter and the actuator.
+# Spring Boot turns its probes on when it runs on Kubernetes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:

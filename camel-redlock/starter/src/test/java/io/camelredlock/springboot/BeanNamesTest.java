@@ -20,7 +20,7 @@ final class BeanNamesTest {
             .withConfiguration(AutoConfigurations.of(
                     CamelAutoConfiguration.class,
                     PropertyCheckAutoConfiguration.class,
-                    OverallHealthAutoConfiguration.class,
+                    HealthGroupsAutoConfiguration.class,
                     GracefulStopAutoConfiguration.class));
 
     @Test

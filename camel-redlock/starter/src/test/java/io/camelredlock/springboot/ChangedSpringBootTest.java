@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -26,7 +25,7 @@ final class ChangedSpringBootTest {
     void healthGroupsOfAnotherShapeStayAsTheyAre(CapturedOutput log) {
         Object groups = new Object();
 
-        assertThat(new OverallHealthGroup(Stream::empty).postProcessAfterInitialization(groups, "healthEndpointGroups"))
+        assertThat(new HealthGroups().postProcessAfterInitialization(groups, "healthEndpointGroups"))
                 .isSameAs(groups);
         assertThat(log.getAll()).contains("/actuator/health may be DOWN", "getPrimary");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 
+import io.camelredlock.core.Redlock;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.junit.jupiter.api.Tag;
@@ -44,11 +45,16 @@ final class ExcludedCamelTest {
     @ValueSource(strings = {NODES, "camel.cluster.redlock.enabled=false"})
     void itStartsAndIsReady(String setting) throws Exception {
         try (ConfigurableApplicationContext spring = new SpringApplicationBuilder(Application.class)
-                .properties(setting, "server.port=0", "server.address=127.0.0.1")
+                .properties(
+                        setting,
+                        "server.port=0",
+                        "server.address=127.0.0.1",
+                        "management.endpoint.health.probes.enabled=true")
                 .run()) {
             ActuatorClient health = new ActuatorClient(spring).at("/actuator/health");
 
             assertThat(spring.getBeanNamesForType(CamelContext.class)).isEmpty();
+            assertThat(spring.getBeanNamesForType(Redlock.class)).isEmpty();
             assertThat(health.get("").json()).containsEntry("status", "UP");
             assertThat(health.get("/readiness").json()).containsEntry("status", "UP");
         }

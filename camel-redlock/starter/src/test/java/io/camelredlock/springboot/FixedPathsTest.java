@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.util.List;
+import java.util.Map;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -19,10 +20,14 @@ import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfi
 import org.springframework.boot.actuate.autoconfigure.endpoint.jmx.JmxEndpointAutoConfiguration;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
 import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.InvocationContext;
+import org.springframework.boot.actuate.endpoint.OperationType;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.AbstractDiscoveredOperation;
 import org.springframework.boot.actuate.endpoint.annotation.DiscoveredEndpoint;
 import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
 import org.springframework.boot.actuate.endpoint.web.PathMappedEndpoints;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.actuate.endpoint.web.WebOperation;
 import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
@@ -138,28 +143,52 @@ final class FixedPathsTest {
                         .isSameAs(spring.getBean("endpointsOfLibrary")));
     }
 
+    /** Its supplier has no fixed paths, and no Spring MVC shows the path of the request. */
     @Test
-    void aHandMadeDispatcherMayServeTheFixedPaths() throws Exception {
-        MockMvc mvc = MockMvcBuilders.standaloneSetup(new HandMade()).build();
+    void anOperationWhosePathNobodyHasCheckedIsRefused() {
+        application.withUserConfiguration(OwnSupplier.class).run(spring -> {
+            InvocationContext request = new InvocationContext(SecurityContext.NONE, Map.of("operation", "locks"));
 
-        assertThat(mvc.perform(get("/redlock/locks?asked=locks"))
-                        .andReturn()
-                        .getResponse()
-                        .getContentAsString())
-                .isEqualTo("agrees");
-        assertThat(mvc.perform(get("/redlock/locks?asked=holder"))
-                        .andReturn()
-                        .getResponse()
-                        .getContentAsString())
-                .isEqualTo("contradicts");
+            assertThat(operations(spring))
+                    .filteredOn(operation ->
+                            operation.getRequestPredicate().getPath().equals("redlock/{operation}"))
+                    .map(operation -> ((WebEndpointResponse<?>) operation.invoke(request)).getStatus())
+                    .containsExactly(400, 400);
+        });
+    }
+
+    @Test
+    void aHandMadeDispatcherMayServeTheFixedPaths() {
+        application.withPropertyValues("management.server.port=0").run(spring -> {
+            WebOperation locks = operations(spring).stream()
+                    .filter(operation ->
+                            operation.getRequestPredicate().getPath().equals("redlock/locks"))
+                    .filter(operation -> operation.getType() == OperationType.READ)
+                    .findFirst()
+                    .orElseThrow();
+            MockMvc mvc = MockMvcBuilders.standaloneSetup(new HandMade(locks)).build();
+
+            assertThat(mvc.perform(get("/redlock/locks"))
+                            .andReturn()
+                            .getResponse()
+                            .getContentAsString())
+                    .isNotEmpty()
+                    .doesNotContain("The path alone");
+            assertThat(mvc.perform(get("/redlock/locks?operation=holder"))
+                            .andReturn()
+                            .getResponse()
+                            .getContentAsString())
+                    .contains("The path alone");
+        });
     }
 
     @RestController
-    static class HandMade {
+    record HandMade(WebOperation operation) {
 
         @GetMapping("/redlock/locks")
-        String locks(@RequestParam("asked") String operation) {
-            return MvcRequest.contradictsPath(operation) ? "contradicts" : "agrees";
+        String locks(@RequestParam Map<String, Object> query) {
+            Object reply = operation.invoke(new InvocationContext(SecurityContext.NONE, query));
+            return String.valueOf(((WebEndpointResponse<?>) reply).getBody());
         }
     }
 

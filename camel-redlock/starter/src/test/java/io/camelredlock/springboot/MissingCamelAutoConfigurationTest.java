@@ -17,14 +17,23 @@ final class MissingCamelAutoConfigurationTest {
                     RedlockComponentAutoConfiguration.class))
             .withPropertyValues("camel.cluster.redlock.nodes=r1:6379");
 
+    /** Its creation fails, as that of a job does whose annotation needs Camel's classes. */
+    static class NeedsCamel {
+        NeedsCamel() {
+            throw new NoClassDefFoundError("org/apache/camel/CamelContext");
+        }
+    }
+
     @Test
-    void namesTheMissingDependency() {
+    void namesTheMissingDependencyBeforeABeanOfTheApplicationFails() {
         application
                 .withClassLoader(new FilteredClassLoader("org.apache.camel"))
+                .withBean(NeedsCamel.class)
                 .run(context -> assertThat(context)
                         .getFailure()
                         .rootCause()
-                        .hasMessageContaining("org.apache.camel.springboot:camel-spring-boot-starter"));
+                        .hasMessageContainingAll(
+                                "found no Apache Camel", "org.apache.camel.springboot:camel-spring-boot"));
     }
 
     @Test

@@ -18,7 +18,6 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.component.file.cluster.FileLockClusterService;
 import org.apache.camel.component.master.MasterComponent;
-import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheckHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -153,10 +154,11 @@ final class NestedMastersIT {
 
     /** A nested follower has joined no election on Redis. If that kept it unready, the rollout would never go on. */
     private static void awaitReady(ConfigurableApplicationContext member) {
-        await().untilAsserted(
-                        () -> assertThat(HealthCheckHelper.invokeReadiness(member.getBean(CamelContext.class), "full"))
-                                .anyMatch(result -> result.getCheck().getId().contains("redlock"))
-                                .allMatch(result -> result.getState() == HealthCheck.State.UP));
+        assertThat(HealthCheckHelper.invokeReadiness(member.getBean(CamelContext.class), "full"))
+                .anyMatch(result -> result.getCheck().getId().contains("redlock"));
+        RedlockReadinessIndicator indicator = member.getBean(RedlockReadinessIndicator.class);
+        await().until(() ->
+                indicator.getState(member.getBean(ApplicationAvailability.class)) == ReadinessState.ACCEPTING_TRAFFIC);
     }
 
     private void awaitTicks() {

@@ -9,6 +9,7 @@ import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.springboot.CurrentTick;
 import io.camelredlock.springboot.OncePerTick;
 import io.camelredlock.springboot.job.JobMembers.Noting;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import org.apache.camel.health.HealthCheckRegistry;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
@@ -30,10 +30,9 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -207,7 +206,7 @@ final class DeclaredMethodsIT {
         @OncePerTick(value = "import", perBean = true)
         void own() {}
 
-        @Scheduled(cron = "@daily")
+        @Scheduled(cron = "${export.cron}")
         @OncePerTick("export")
         void shared() {}
     }
@@ -225,24 +224,56 @@ final class DeclaredMethodsIT {
         }
     }
 
-    @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void twoJobsWithOneNameAreReported(CapturedOutput log) {
-        ConfigurableApplicationContext member = members.start(Tenants.class);
-        CamelContext camel = member.getBean(CamelContext.class);
+    static class Copied {
 
-        assertThat(log.getAll().lines().filter(line -> line.contains("is declared by")))
-                .singleElement()
-                .asString()
-                .contains("ERROR", "'export'", "Tenant.shared() of the bean 'north'", "'south'", "perBean");
-        assertThat(health(camel)).containsPattern("duplicateJobs=\\{export=\\[[^]]*north[^]]*south'\\]\\}");
+        @Scheduled(cron = "@daily")
+        @OncePerTick("report")
+        void sales() {}
+
+        @Scheduled(cron = "@daily")
+        @OncePerTick("report")
+        void stock() {}
+    }
+
+    @Test
+    void twoMethodsWithOneNameFailTheStart() {
+        assertThatThrownBy(() -> members.start(Copied.class))
+                .hasMessageContainingAll("'report'", "Copied.sales()", "Copied.stock()", "a name of its own");
+    }
+
+    @Test
+    void twoBeansWithOneNameFailTheStartUnlessTheJobIsOff() {
+        assertThatThrownBy(() -> members.start(Tenants.class, "export.cron=@daily"))
+                .hasMessageContainingAll("'export'", "Tenant.shared() of the bean 'north'", "'south'", "perBean");
+
+        CamelContext camel = members.start(Tenants.class, "export.cron=-").getBean(CamelContext.class);
         assertThat(new RedlockAdmin(camel, null, "a test").overview().toString())
                 .contains("name=import-north", "name=import-south");
+    }
 
-        ((BeanDefinitionRegistry) member).removeBeanDefinition("south");
-        assertThat(health(camel)).doesNotContain("duplicateJobs");
-        member.close();
-        assertThat(log.getAll()).doesNotContain("\tat io.camelredlock");
+    @Lazy
+    static class LateCopy extends Noting {
+
+        @Scheduled(fixedRate = 20)
+        @OncePerTick("never")
+        void run() {
+            note("copy");
+        }
+    }
+
+    @Test
+    void aLazyBeanWithATakenNameIsRefusedAndItsJobEnds() {
+        ConfigurableApplicationContext member = members.start(List.of(Never.class, LateCopy.class));
+
+        assertThatThrownBy(() -> member.getBean(LateCopy.class)).hasMessageContaining("The job 'never'");
+
+        MeterRegistry meters = member.getBean(MeterRegistry.class);
+        long skipped = JobMembers.count(meters, JobMembers.SKIPPED);
+        soon().until(() -> JobMembers.count(meters, JobMembers.SKIPPED) > skipped + 1);
+        members.notes.clear();
+        soon().until(() -> JobMembers.count(meters, JobMembers.SKIPPED) > skipped + 10);
+        assertThat(members.notes).isEmpty();
+        assertThat(health(member.getBean(CamelContext.class))).doesNotContain("duplicateJobs");
     }
 
     @Test

@@ -7,8 +7,6 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.springboot.CurrentLock;
 import io.camelredlock.springboot.WithLock;
 import io.camelredlock.testkit.RedisNodes;
-import jakarta.annotation.PostConstruct;
-import jakarta.annotation.PreDestroy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,11 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.beans.factory.BeanNameAware;
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -39,7 +33,6 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** The start warns of an annotation that is unlikely to do what its author means, and its advice works. */
@@ -86,44 +79,7 @@ final class StartWarningsIT {
         }
     }
 
-    static class Callbacks
-            implements InitializingBean, DisposableBean, BeanNameAware, SmartInitializingSingleton, CommandLineRunner {
-        @PostConstruct
-        @WithLock("seed")
-        void postConstruct() {
-            note("postConstruct");
-        }
-
-        @Override
-        @WithLock("seed")
-        public void afterPropertiesSet() {
-            note("afterPropertiesSet");
-        }
-
-        @Autowired
-        @WithLock("seed")
-        void inject(Environment environment) {
-            note("inject");
-        }
-
-        @Override
-        @WithLock("seed")
-        public void setBeanName(String name) {
-            note("setBeanName");
-        }
-
-        @PreDestroy
-        @WithLock("seed")
-        void preDestroy() {
-            note("preDestroy");
-        }
-
-        @Override
-        @WithLock("seed")
-        public void destroy() {
-            note("destroy");
-        }
-
+    static class Callbacks implements SmartInitializingSingleton, CommandLineRunner {
         @Override
         @WithLock("seed")
         public void afterSingletonsInstantiated() {
@@ -149,18 +105,6 @@ final class StartWarningsIT {
         }
     }
 
-    public static class Declared {
-        @WithLock("seed")
-        public void open() {
-            note("open");
-        }
-
-        @WithLock("seed")
-        public void shutdown() {
-            note("shutdown");
-        }
-    }
-
     /** Spring infers no destroy method for a component that is not {@link AutoCloseable}. */
     public static class Till {
         @WithLock("till")
@@ -183,9 +127,9 @@ final class StartWarningsIT {
             return new Shift();
         }
 
-        @Bean(initMethod = "open")
-        Declared declared() {
-            return new Declared();
+        @Bean(destroyMethod = "")
+        Till ownTill() {
+            return new Till();
         }
 
         @Bean
@@ -244,13 +188,10 @@ final class StartWarningsIT {
     }
 
     @Test
-    void exactlyTheMethodsThatSpringCallsWithoutTheirLockAreWarnedOf() {
-        assertThat(LOCKED).hasSize(12).containsEntry("ready", true).containsEntry("closing", true);
-        LOCKED.forEach((method, hadLock) -> assertThat(warnings)
-                .filteredOn(line -> line.contains("." + method + ": Spring calls"))
-                .as(method)
-                .hasSize(hadLock ? 0 : 1));
-        assertThat(warnings).noneMatch(line -> line.contains("Till") || line.contains("Shift"));
+    void theCallbacksThatTheStartAcceptsHaveTheirLock() {
+        assertThat(LOCKED)
+                .containsOnlyKeys("afterSingletonsInstantiated", "run", "ready", "closing")
+                .doesNotContainValue(false);
     }
 
     static class LongTtl {

@@ -28,19 +28,29 @@ final class WithLockAotIT {
     Path folder;
 
     @Test
-    void aMethodHasItsLockAndALossRollsItBack() throws Exception {
+    void aMethodHasItsLockAndReadinessFollowsRedis() throws Exception {
         String out = folder.toString();
         String classPath = out + File.pathSeparator + System.getProperty("java.class.path");
         try (RedisNodes nodes = RedisNodes.start(1)) {
-            String redis = "--camel.cluster.redlock.nodes=" + nodes.addresses();
-            String noWeb = "--spring.main.web-application-type=none";
+            String[] settings = {
+                "--camel.cluster.redlock.enabled=true",
+                "--camel.cluster.redlock.key-prefix=redlock:",
+                "--camel.cluster.redlock.ttl=4s",
+                "--spring.data.redis.url=redis://" + nodes.addresses(),
+                "--server.port=0",
+                "--server.address=127.0.0.1",
+                "--management.endpoint.health.probes.enabled=true"
+            };
             run(JvmProcess.of(SpringApplicationAotProcessor.class)
-                    .arguments(AotShop.class.getName(), out, out, out, "shop", "shop", redis, noWeb));
+                    .arguments(Stream.concat(
+                                    Stream.of(AotShop.class.getName(), out, out, out, "shop", "shop"),
+                                    Stream.of(settings))
+                            .toArray(String[]::new)));
             compile(classPath);
             run(JvmProcess.of(AotShop.class)
                     .classPath(classPath)
                     .jvmOptions("-Dspring.aot.enabled=true")
-                    .arguments(redis, noWeb));
+                    .arguments(settings));
         }
     }
 

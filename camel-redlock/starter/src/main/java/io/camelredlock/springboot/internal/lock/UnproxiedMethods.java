@@ -16,14 +16,15 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Knows the methods that Spring calls on the bean itself and not on its proxy, such as init and destroy methods.
- * {@code @WithLock} takes no lock in such a call, so {@link WithLockScanner} warns of them.
+ * {@code @WithLock} takes no lock in such a call, so {@link WithLockScanner} refuses them.
  */
 record UnproxiedMethods(Class<?> bean, AbstractBeanDefinition definition) {
 
     private static final String AT_THE_START =
             "Move the work to a method with @WithLock and @EventListener(ApplicationReadyEvent.class).";
     private static final String AT_THE_STOP =
-            "Move the work to a method with @WithLock and @EventListener(ContextClosedEvent.class).";
+            "Move the work to a method with @WithLock and @EventListener(ContextClosedEvent.class)."
+                    + " If only your own code should call the method, declare the bean with @Bean(destroyMethod = \"\").";
 
     /** By name, because the application may lack the annotations of Jakarta. */
     private static final List<String> INJECTIONS = List.of(
@@ -32,17 +33,18 @@ record UnproxiedMethods(Class<?> bean, AbstractBeanDefinition definition) {
             "jakarta.annotation.Resource",
             "jakarta.inject.Inject");
 
-    Optional<String> warning(Method method) {
+    /** Says why the annotation has no effect on this method, and what to write instead. */
+    Optional<String> obstacle(Method method) {
         if (isInit(method)) {
-            return warning("as the bean's init method", AT_THE_START);
+            return obstacle("as the bean's init method", AT_THE_START);
         }
         if (isInjection(method)) {
-            return warning("to inject a value into the bean", AT_THE_START);
+            return obstacle("to inject a value into the bean", AT_THE_START);
         }
-        return isDestroy(method) ? warning("as the bean's destroy method", AT_THE_STOP) : Optional.empty();
+        return isDestroy(method) ? obstacle("as the bean's destroy method", AT_THE_STOP) : Optional.empty();
     }
 
-    private static Optional<String> warning(String occasion, String cure) {
+    private static Optional<String> obstacle(String occasion, String cure) {
         return Optional.of(
                 "Spring calls this method " + occasion + ". That call passes no proxy, and takes no lock. " + cure);
     }

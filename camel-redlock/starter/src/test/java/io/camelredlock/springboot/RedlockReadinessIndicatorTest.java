@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.component.RedlockClusterService;
 import org.apache.camel.CamelContext;
 import org.apache.camel.health.HealthCheck;
+import org.apache.camel.health.HealthCheckRegistry;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.ReadinessState;
 
-/** Checks the description of health before Camel has started the cluster service. */
-final class EngineHealthTest {
+/** Checks the readiness before Camel has started the cluster service. */
+final class RedlockReadinessIndicatorTest {
 
     @Test
     void aMemberThatHasNotConnectedYetIsStarting() throws Exception {
@@ -23,9 +27,13 @@ final class EngineHealthTest {
             context.build();
             service.init();
 
-            assertThat(EngineHealth.summaries(context)).containsExactly("redlock: starting");
-            HealthCheck.Result result =
-                    EngineHealth.checks(context).findFirst().orElseThrow().callReadiness();
+            ApplicationAvailability availability = new ApplicationAvailabilityBean();
+            assertThat(new RedlockReadinessIndicator(availability, context).getState(availability))
+                    .isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+            HealthCheck.Result result = HealthCheckRegistry.get(context)
+                    .getCheck("redlock")
+                    .orElseThrow()
+                    .callReadiness();
             assertThat(result.getState()).isEqualTo(HealthCheck.State.DOWN);
             assertThat(result.getDetails()).containsEntry("quorum", false);
             assertThat(result.getMessage().orElseThrow()).endsWith("Camel is still starting it.");
