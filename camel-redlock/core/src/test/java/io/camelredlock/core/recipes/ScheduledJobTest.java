@@ -70,6 +70,28 @@ final class ScheduledJobTest {
         assertThat(events).containsExactly(Event.RAN);
     }
 
+    /** The first tick of a long interval lies further back than any mark is kept. */
+    @Test
+    void theFirstTickOfALongIntervalIsRepeated() {
+        Schedule rarely = Schedule.every(Duration.ofDays(10_000));
+        Instant first = Instant.ofEpochMilli(rarely.latest(cluster.time().wallMillis()));
+        assertThat(first).isBefore(tick.minus(JobMarks.RETENTION));
+        ScheduledJob job = new ScheduledJob(engine, "migration", rarely);
+        cluster.await(job.begin(first, job.request(), true), MOMENT)
+                .orElseThrow()
+                .lease()
+                .abandon();
+        cluster.pass(MOMENT);
+
+        job.watch(time -> {
+            job.run(time, Runnable::run, run -> ran.add(run.tick()));
+            return true;
+        });
+        cluster.pass(MOMENT);
+
+        assertThat(ran).containsExactly(first);
+    }
+
     @Test
     void threeSilentDeathsFailTheTick() {
         cluster.pass(Duration.ofMinutes(1));
@@ -99,7 +121,7 @@ final class ScheduledJobTest {
     }
 
     @Test
-    void aTickThatAnEarlierReleaseFinishedIsNotRepeated() {
+    void aTickThatHasOnlyItsFinishedMarkIsNotRepeated() {
         cluster.pass(Duration.ofMinutes(1));
         beginAndVanish(tick);
         cluster.await(engine.marks("oncePerTick", Duration.ofDays(8)).writeAsync("report", tick.toEpochMilli()));
