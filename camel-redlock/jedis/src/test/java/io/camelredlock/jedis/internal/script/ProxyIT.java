@@ -10,15 +10,19 @@ import io.camelredlock.core.Marks;
 import io.camelredlock.core.Pauses;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +58,19 @@ class ProxyIT {
         if (proxies != null) {
             proxies.forEach(Twemproxy::close);
             behind.forEach(RedisNodes::close);
+        }
+    }
+
+    @Test
+    void theManualsSettingsAdmitOneHolderAtATime() throws InterruptedException {
+        try (Redlock one = Engines.connected(connectAsInTheManual(addresses()));
+                Redlock other = Engines.connected(connectAsInTheManual(addresses()))) {
+            Lease lease = one.acquire(one.request("orders")).orElseThrow();
+            assertThat(other.tryAcquire("orders")).isEmpty();
+
+            lease.release();
+
+            assertThat(other.acquire(other.request("orders"))).isPresent();
         }
     }
 
@@ -129,11 +146,23 @@ class ProxyIT {
     }
 
     private Redlock engine() {
-        String addresses = proxies.stream().map(Twemproxy::address).reduce("", (all, next) -> all + "," + next);
         RedlockOptionsBuilder options =
                 Engines.ttl(TTL).takeover(Takeover.CLASSIC).fencing(false).notifications(false);
-        return Engines.connected(
-                engines.connect(Engines.at(addresses.substring(1)).proxy(true), options));
+        return Engines.connected(engines.connect(Engines.at(addresses()).proxy(true), options));
+    }
+
+    private String addresses() {
+        return proxies.stream().map(Twemproxy::address).collect(Collectors.joining(","));
+    }
+
+    private static Redlock connectAsInTheManual(String proxies) {
+        JedisOptions redis = JedisOptions.builder().nodes(proxies).proxy(true).build();
+        RedlockOptions textbook = RedlockOptions.builder()
+                .takeover(Takeover.CLASSIC)
+                .fencing(false)
+                .notifications(false)
+                .build();
+        return JedisRedlock.connect(redis, textbook);
     }
 
     private long copies(String resource) {
