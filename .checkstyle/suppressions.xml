@@ -1,7 +1,7 @@
 <?xml version="1.0"?>
 <!DOCTYPE suppressions PUBLIC "-//Checkstyle//DTD SuppressionFilter Configuration 1.2//EN" "https://checkstyle.org/dtds/suppressions_1_2.dtd">
 <suppressions>
-  <!-- These records keep their released constructors. -->
+  <!-- A record has a parameter for each of its components. -->
   <suppress checks="ParameterNumber" files="(Options|Evidence)\.java$"/>
   <!-- Spring Boot passes each field of a request as a parameter. -->
   <suppress checks="ParameterNumber" files="RedlockActuatorEndpoint\.java$"/>

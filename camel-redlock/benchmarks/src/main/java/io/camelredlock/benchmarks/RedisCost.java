@@ -30,7 +30,7 @@ import redis.clients.jedis.Jedis;
  * servers=plain,evicting} and {@code clients=camel-redlock,baseline,Redisson} select what runs.
  *
  * <p>The evicting server has {@code volatile-lru}, and has evicted cache entries before the measurement. It evicts none
- * during it, because that would count as the client's cost, and release 0.5.0 would get no lock.
+ * during it, because that would count as the client's cost.
  */
 final class RedisCost {
 

@@ -36,11 +36,9 @@ final class PagesTest {
         assertThat(page.missingFiles()).as("missing files in %s", page).isEmpty();
     }
 
-    /** {@code EarlierRelease} names pages in the history of the project. */
     @Test
     void sourcesNameOnlyPagesThatExist() {
         List<Path> sources = Repository.files("{**.java,**.lua,**.xml,**.yaml,**.json,**.properties,.ci/*}")
-                .filter(file -> !file.endsWith("EarlierRelease.java"))
                 .toList();
 
         assertThat(sources)

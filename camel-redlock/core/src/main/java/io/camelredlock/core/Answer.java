@@ -70,15 +70,14 @@ public record Answer(
 
     /**
      * The node granted a key of work for which it had neither a mark nor a fencing counter, so nobody can have done
-     * that work (S-W7). A node that cannot tell answers {@link #granted}.
+     * that work (S-W7).
      */
     public static Answer grantedNew(List<Long> fences) {
         return new Answer(Outcome.GRANTED, fences, NOBODY, NEW, Evidence.NONE, List.of());
     }
 
     /**
-     * The node granted a key of work whose mark a read would find, and keeps that mark for this time (S-W8). A node
-     * that cannot tell answers {@link #granted}.
+     * The node granted a key of work whose mark a read would find, and keeps that mark for this time (S-W8).
      */
     public static Answer grantedMarked(List<Long> fences, long remainingMillis) {
         return new Answer(Outcome.GRANTED, fences, new Present("", remainingMillis), MARKED, Evidence.NONE, List.of());

@@ -4,15 +4,13 @@ package io.camelredlock.core;
 import java.util.List;
 
 /**
- * What a command with {@link Verb#MARK} does to a mark, which is the record of finished work (S-W). Only an
- * implementation of {@link Node} needs this. Each action answers OK with the number that the mark had before, or
- * without a number if there was no mark.
+ * What a command with {@link Verb#MARK} does to a mark, which is the record of finished work (S-W). Each action
+ * answers OK with the number that the mark had before, or without a number if there was no mark.
  */
 public enum MarkAction {
     /**
-     * Renews the mark if less than half of the ttl is left. A node may report in {@link Answer#remainingMillis} how
-     * long ago the last {@link #CLEAR} of the name was: at least 1, or −1 if there was none. With a node that leaves it
-     * at 0, the engine sends no mark after the lease of its work has ended.
+     * Renews the mark if less than half of the ttl is left. The node reports in {@link Answer#remainingMillis} how
+     * long ago the last {@link #CLEAR} of the name was: at least 1, or −1 if there was none.
      */
     READ,
     /** Raises the mark to at least the number, and keeps it for at least the ttl. */

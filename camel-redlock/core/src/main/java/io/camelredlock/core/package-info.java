@@ -2,7 +2,7 @@
 /**
  * The Redlock engine: locks, leases and leader elections. Start with {@link io.camelredlock.core.Redlock}.
  *
- * <p>An application can ignore the types that only an implementation of {@link io.camelredlock.core.Node} needs:
+ * <p>These types connect the engine to the {@link io.camelredlock.core.Node} of redlock-jedis, and are no API:
  *
  * <ul>
  *   <li>what it receives: {@code Call}, {@code Command}, {@code MarkAction} and {@code Token};

@@ -4,7 +4,6 @@ package io.camelredlock.jedis;
 import java.time.Duration;
 import java.util.List;
 import javax.net.ssl.HostnameVerifier;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.RedisCredentialsProvider;
@@ -19,7 +18,6 @@ public final class JedisOptionsBuilder {
     private int database;
     private String clientName = "";
     private @Nullable SSLSocketFactory sslSocketFactory;
-    private @Nullable SSLParameters sslParameters;
     private @Nullable HostnameVerifier hostnameVerifier;
     private WireProtocol protocol = WireProtocol.RESP2;
     private Duration connectTimeout = Duration.ofSeconds(2);
@@ -95,12 +93,6 @@ public final class JedisOptionsBuilder {
     /** Sets the factory of the TLS sockets. The default is that of the JVM. */
     public JedisOptionsBuilder sslSocketFactory(@Nullable SSLSocketFactory value) {
         sslSocketFactory = value;
-        return this;
-    }
-
-    /** Sets the TLS parameters. By default the certificate must match the host name. */
-    public JedisOptionsBuilder sslParameters(@Nullable SSLParameters value) {
-        sslParameters = value;
         return this;
     }
 
@@ -191,7 +183,6 @@ public final class JedisOptionsBuilder {
                 database,
                 clientName,
                 sslSocketFactory,
-                sslParameters,
                 hostnameVerifier,
                 protocol,
                 connectTimeout,

@@ -95,9 +95,8 @@ final class CamelBeansIT {
     @Configuration(proxyBeanMethods = false)
     static class ByHand {
         @Bean
-        LambdaRouteBuilder adding(EventNotifier notifier, RoutePolicyFactory policies, InterceptStrategy interceptor) {
+        LambdaRouteBuilder adding(RoutePolicyFactory policies, InterceptStrategy interceptor) {
             return routes -> {
-                routes.getContext().getManagementStrategy().addEventNotifier(notifier);
                 routes.getContext().addRoutePolicyFactory(policies);
                 routes.getContext().getCamelContextExtension().addInterceptStrategy(interceptor);
             };
@@ -105,7 +104,7 @@ final class CamelBeansIT {
     }
 
     @Test
-    void camelCallsEachOnceIfTheApplicationAlsoAddsThemByHand() {
+    void camelCallsEachOnceIfTheApplicationAlsoAddsPoliciesAndInterceptorsByHand() {
         assertThatCamelCallsEachOnce(new ApplicationContextRunner().withUserConfiguration(ByHand.class));
     }
 

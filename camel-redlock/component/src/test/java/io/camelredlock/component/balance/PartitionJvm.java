@@ -3,8 +3,6 @@ package io.camelredlock.component.balance;
 
 import io.camelredlock.component.RedlockClusterEvent;
 import io.camelredlock.component.RedlockClusterService;
-import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
@@ -17,8 +15,7 @@ import org.apache.camel.support.SynchronizationAdapter;
 
 /**
  * A member JVM whose partitions run exchanges of two steps and 200 ms. The arguments are the nodes, its name, the ttl,
- * the template's id and the number of partitions. It also runs on release 0.2.0, where it adds the routes itself.
- * {@link PartitionLog} reads what it prints.
+ * the template's id and the number of partitions. {@link PartitionLog} reads what it prints.
  */
 final class PartitionJvm extends RouteBuilder {
 
@@ -37,20 +34,13 @@ final class PartitionJvm extends RouteBuilder {
         service.setTtl(Long.parseLong(arguments[2]));
         String template = arguments[3];
         context.addRoutes(new PartitionJvm(template));
-        boolean canBalance = Stream.of(service.getClass().getMethods())
-                .anyMatch(method -> method.getName().equals("setBalance"));
-        if (canBalance) {
-            service.setBalance(true);
-            service.getPartitions().put(template, arguments[4]);
-        }
-        for (int number = 0; !canBalance && number < Integer.parseInt(arguments[4]); number++) {
-            context.addRouteFromTemplate(template + "-" + number, template, Map.of("partition", number));
-        }
+        service.setBalance(true);
+        service.getPartitions().put(template, arguments[4]);
         context.getManagementStrategy().addEventNotifier(new Leaderships());
         context.addService(service);
         Runtime.getRuntime().addShutdownHook(new Thread(context::stop));
         context.start();
-        print(canBalance ? "balances" : "competes", template);
+        print("balances", template);
         Thread.currentThread().join(); // until SIGTERM
     }
 

@@ -276,7 +276,7 @@ final class SourceFindingsTest extends RoutesAtRest {
                         "overridden:early-acknowledgement",
                         "plain:early-acknowledgement");
         assertThat(List.of("client", "subclass", "plain"))
-                .as("the traits, by which these routes run as in earlier releases")
+                .as("the traits, which these findings must not change")
                 .map(id -> ConsumerTable.profileOf(member.context.getRoute(id).getEndpoint())
                         .traits())
                 .containsOnly(Set.of(Trait.CAN_WAIT, Trait.ONE_MESSAGE_PER_TRANSACTION));

@@ -12,7 +12,7 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 
 /**
- * A member JVM with one job, which also runs on release 0.3.0. Its arguments are the nodes, further options of the
+ * A member JVM with one job, of this or the previous release. Its arguments are the nodes, further options of the
  * step, the cron expression, and the length of the job in tenths of a second. It prints {@code up}, and {@code begins},
  * {@code works}, {@code ends} and {@code loses} with the tick and the machine's monotonic time. SIGTERM stops it with a
  * shutdown timeout that is shorter than the job.

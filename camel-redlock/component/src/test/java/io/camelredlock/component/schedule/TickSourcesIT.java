@@ -223,7 +223,7 @@ final class TickSourcesIT extends TwoTickingContexts {
                 .hasSizeBetween(1, 5);
     }
 
-    /** Starts a member without routes, and leaves a finished tick without a schedule, as earlier releases do. */
+    /** Starts a member without routes, and leaves a finished tick that is stored without its schedule. */
     private void startAfter(Instant finished) throws Exception {
         Redlock engine = first.start(TestRoutes.of(r -> {})).component().redlock();
         engine.marks("oncePerTick", Duration.ofDays(8)).timeout(DAY).write(name, finished.toEpochMilli());

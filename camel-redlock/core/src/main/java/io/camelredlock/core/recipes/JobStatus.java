@@ -18,7 +18,7 @@ public record JobStatus(
 
     /** What became of a tick. */
     public enum Outcome {
-        /** No tick has begun, or a member of an earlier release ran it. */
+        /** No tick has begun, or the nodes have no record of how it ended. */
         UNKNOWN,
         RUNNING,
         /** The tick waits for a member to repeat it. */

@@ -54,8 +54,8 @@ record ScheduleMark(JobMarks marks) {
     }
 
     /**
-     * Whether the job still has this member's schedule. A tick that is later than the mark comes from a release up to
-     * 0.4.0, which records no schedule.
+     * Whether the job still has this member's schedule. A tick that is later than the mark was stored without its
+     * schedule.
      */
     private boolean isUnchanged(long stored, long time, long latest) {
         boolean isSame = stored < 0 ? latest >= 0 : stored == number(time);

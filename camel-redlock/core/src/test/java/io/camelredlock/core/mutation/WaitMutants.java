@@ -67,7 +67,7 @@ final class WaitMutants {
                     "ClockHistory",
                     "if (endMillis == 0) {",
                     "if (endMillis <= 0) {",
-                    "ReleasedEvidenceTest#waitsAfterAClockStep"),
+                    "UnknownEndTest#waitsAfterAClockStep"),
             new Mutation(
                     "S-T4 a rise after a step is ignored",
                     "ClockHistory",

@@ -101,9 +101,9 @@ final class ScheduleChangeTest {
 
     @ParameterizedTest
     @CsvSource({"4, 1", "3, 0"})
-    void aTickOfAnEarlierReleaseMatchesIfItFitsTheSchedule(int oldHour, int caughtUp) {
+    void aTickWithoutAScheduleMatchesIfItFitsTheSchedule(int oldHour, int caughtUp) {
         goTo(7);
-        finishAsEarlierRelease(hour(oldHour - 24));
+        finishWithoutSchedule(hour(oldHour - 24));
 
         watch(dailyAt(4));
 
@@ -114,7 +114,7 @@ final class ScheduleChangeTest {
     void aRollBackToAnotherScheduleOutdatesTheMark() {
         runAt(5, dailyAt(5));
         goTo(31);
-        finishAsEarlierRelease(hour(28));
+        finishWithoutSchedule(hour(28));
 
         watch(dailyAt(5));
 
@@ -221,7 +221,7 @@ final class ScheduleChangeTest {
         }
     }
 
-    private void finishAsEarlierRelease(Instant tick) {
+    private void finishWithoutSchedule(Instant tick) {
         cluster.await(cluster.member("earlier")
                 .redlock()
                 .marks("oncePerTick", Duration.ofDays(8))

@@ -104,8 +104,8 @@ final class FailoverScene {
         return join(RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL).takeover(takeover));
     }
 
-    /** A member in {@code guarded} that knows nothing of {@code confirmed}. The test writes its note. */
-    Contender joinAsEarlierRelease() {
+    /** A member in {@code guarded} that cannot read the notes of the others. The test writes its note. */
+    Contender joinWithoutComparingModes() {
         return new Contender(RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL), false);
     }
 

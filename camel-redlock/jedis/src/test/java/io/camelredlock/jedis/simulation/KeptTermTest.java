@@ -250,10 +250,10 @@ class KeptTermTest {
     /** A note that lives for 3.5 s has gone when the replica is promoted, so only the leader remembers it. */
     @ParameterizedTest
     @ValueSource(ints = {3_500, 60_000})
-    void termEndsBesideAnEarlierRelease(int lifeOfItsNote) {
+    void termEndsBesideAMemberThatComparesNoModes(int lifeOfItsNote) {
         lead(Kind.SENTINEL);
         assertThat(leader.engine().failoverObstacle()).isEmpty();
-        Contender rival = scene.joinAsEarlierRelease().compete();
+        Contender rival = scene.joinWithoutComparingModes().compete();
         scene.group(0).traces(scene.server()).noteMode("guarded", Duration.ofMillis(lifeOfItsNote));
         scene.pass(3_100);
         assertThat(leader.engine().failoverObstacle().orElseThrow()).contains("takeover=guarded");
@@ -296,7 +296,7 @@ class KeptTermTest {
         cutLeaderOff();
         scene.pass(3_000);
 
-        moveLeaderAwayFrom(arrived(scene.joinAsEarlierRelease()));
+        moveLeaderAwayFrom(arrived(scene.joinWithoutComparingModes()));
 
         assertThatThrownBy(this::assertTermLasts).hasMessageContaining("two hold at once");
     }

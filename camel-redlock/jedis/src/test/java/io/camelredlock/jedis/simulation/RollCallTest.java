@@ -451,7 +451,7 @@ class RollCallTest {
     @Test
     void memberOfAnotherModeThatStartsJustBeforeTheEventCanHoldToo() {
         Contender rival = admitted();
-        leaveBehind(holding(scene.joinAsEarlierRelease()));
+        leaveBehind(holding(scene.joinWithoutComparingModes()));
         failOver(rival);
         rival.acquire(MAX_TTL);
         assertThatThrownBy(() -> scene.pass(SOON)).hasMessageContaining("two hold at once");

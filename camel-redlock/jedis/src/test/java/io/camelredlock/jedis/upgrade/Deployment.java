@@ -4,6 +4,7 @@ package io.camelredlock.jedis.upgrade;
 import static io.camelredlock.jedis.upgrade.VersionedMember.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.harness.EarlierRelease;
 import io.camelredlock.jedis.internal.topology.Scenarios;
 import io.camelredlock.testkit.RedisBackend;
 import io.camelredlock.testkit.RedisNode;
@@ -13,24 +14,22 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Servers that members of one earlier release share with today's. All members log in as the ACL user of that release's
- * manual.
+ * Servers that members of the previous release share with today's. All members log in as the
+ * {@link ReleasedAclUser}.
  */
 final class Deployment implements AutoCloseable {
 
-    private final EarlierRelease release;
     private final RedisNodes nodes;
     private final OwnershipLog log = new OwnershipLog();
     private final List<VersionedMember> members = new ArrayList<>();
 
-    private Deployment(EarlierRelease release, RedisNodes nodes) {
-        this.release = release;
+    private Deployment(RedisNodes nodes) {
         this.nodes = nodes;
     }
 
     /** Runs the steps on new servers. The scenario fails if two members owned at once, or if a fencing token fell. */
-    static Scenarios.Scenario safe(EarlierRelease release, RedisNodes.Builder servers, Consumer<Deployment> steps) {
-        return of(release, servers, deployment -> {
+    static Scenarios.Scenario safe(RedisNodes.Builder servers, Consumer<Deployment> steps) {
+        return of(servers, deployment -> {
             try {
                 steps.accept(deployment);
             } finally { // two owners matter more than the wait that has failed
@@ -40,10 +39,10 @@ final class Deployment implements AutoCloseable {
         });
     }
 
-    static Scenarios.Scenario of(EarlierRelease release, RedisNodes.Builder servers, Consumer<Deployment> steps) {
+    static Scenarios.Scenario of(RedisNodes.Builder servers, Consumer<Deployment> steps) {
         return () -> {
-            try (Deployment deployment = new Deployment(
-                    release, servers.backend(RedisBackend.EMBEDDED).start())) {
+            try (Deployment deployment =
+                    new Deployment(servers.backend(RedisBackend.EMBEDDED).start())) {
                 deployment.createUsers();
                 steps.accept(deployment);
             }
@@ -59,7 +58,7 @@ final class Deployment implements AutoCloseable {
     }
 
     /**
-     * Starts a member of the earlier release, with these settings of a {@link PortableMember}, and waits until all
+     * Starts a member of the previous release, with these settings of a {@link PortableMember}, and waits until all
      * nodes vote.
      */
     VersionedMember released(String... settings) {
@@ -67,8 +66,8 @@ final class Deployment implements AutoCloseable {
     }
 
     VersionedMember released(Class<?> main, String... settings) {
-        VersionedMember member = connected(VersionedMember.of(release, main, log, with(settings)));
-        assertThat(member.ask("origin")).contains("release-" + release);
+        VersionedMember member = connected(VersionedMember.released(main, log, with(settings)));
+        assertThat(member.ask("origin")).contains("release-" + EarlierRelease.PREVIOUS);
         return member;
     }
 
@@ -97,7 +96,7 @@ final class Deployment implements AutoCloseable {
         node.kill();
         node.restartEmpty();
         assertThat(node.keys()).isEmpty();
-        release.runAclLine(1, node);
+        ReleasedAclUser.create(node);
         eventually().until(() -> !node.keys().isEmpty());
     }
 
@@ -109,16 +108,16 @@ final class Deployment implements AutoCloseable {
 
     private void createUsers() {
         boolean isReplicated = nodes.addresses().contains("://");
-        (isReplicated ? nodes.replication().servers() : nodes.all()).forEach(node -> release.runAclLine(1, node));
+        (isReplicated ? nodes.replication().servers() : nodes.all()).forEach(ReleasedAclUser::create);
         if (isReplicated) {
             int line = nodes.addresses().contains("sentinel") ? 2 : 3;
-            nodes.replication().witnesses().forEach(witness -> release.runAclLine(line, witness));
+            nodes.replication().witnesses().forEach(witness -> ReleasedAclUser.runAclLine(line, witness));
         }
     }
 
     private String with(String... settings) {
         String own = String.join(" ", settings);
-        return (EarlierRelease.LOGIN + (own.contains("nodes=") ? "" : " nodes=" + nodes.addresses()) + " " + own)
+        return (ReleasedAclUser.LOGIN + (own.contains("nodes=") ? "" : " nodes=" + nodes.addresses()) + " " + own)
                 .strip();
     }
 

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A member that uses only the API of 0.1.0, so that it runs on every release. It answers each command on standard input
- * with one line, and reports to the {@link OwnershipLog} when it owns the lock {@code orders} or the leadership {@code
+ * A member that runs on today's classes and on the previous release. It answers each command on standard input with
+ * one line, and reports to the {@link OwnershipLog} when it owns the lock {@code orders} or the leadership {@code
  * reports}.
  *
  * <p>The arguments are {@code name=value}: nodes, and optionally previousNodes, clusterId, username, password,
@@ -94,7 +94,8 @@ final class PortableMember {
         Optional.ofNullable(settings.get("password")).ifPresent(nodes::password);
         Optional.ofNullable(settings.get("addressLag"))
                 .map(Long::parseLong)
-                .ifPresent(millis -> setAddressLag(nodes, millis));
+                .map(Duration::ofMillis)
+                .ifPresent(nodes::addressLag);
         Takeover takeover = Takeover.valueOf(settings.getOrDefault("takeover", "GUARDED"));
         if ("default".equals(settings.get("ttl"))) {
             return JedisRedlock.connect(
@@ -111,15 +112,6 @@ final class PortableMember {
                 .map(Duration::ofMillis)
                 .ifPresent(options::maxTtl);
         return JedisRedlock.connect(nodes.build(), options.build());
-    }
-
-    /** Release 0.1.0 lacks this option, so this class cannot name its method. */
-    private static void setAddressLag(JedisOptionsBuilder nodes, long millis) {
-        try {
-            JedisOptionsBuilder.class.getMethod("addressLag", Duration.class).invoke(nodes, Duration.ofMillis(millis));
-        } catch (ReflectiveOperationException missing) {
-            throw new IllegalArgumentException("this release has no addressLag", missing);
-        }
     }
 
     private Object answer(String[] words) throws InterruptedException {

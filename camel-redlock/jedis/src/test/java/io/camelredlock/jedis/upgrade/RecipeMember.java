@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A member that uses the marks and permits of 0.3.0. It has the arguments of a {@link PortableMember}, and answers as
+ * A member that uses marks and permits. It has the arguments of a {@link PortableMember}, and answers as
  * that does.
  */
 final class RecipeMember {

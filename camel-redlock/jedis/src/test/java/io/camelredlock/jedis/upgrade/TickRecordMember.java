@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A member that writes and reads the records of ticks with the API of 0.4.0. Each command creates its job anew, so the
+ * A member that writes and reads the records of ticks. Each command creates its job anew, so the
  * job knows only what the nodes say. The arguments are those of a {@link PortableMember}.
  */
 record TickRecordMember(ScheduledJob job, Instant tick) {

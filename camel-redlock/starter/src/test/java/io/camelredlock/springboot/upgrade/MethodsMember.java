@@ -11,7 +11,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A member with a method of each kind of schedule, which compiles against release 0.4.0 too. It prints each run. */
+/** A member with a method of each kind of schedule, which runs on the previous release too. It prints each run. */
 @EnableAutoConfiguration
 @EnableScheduling
 public class MethodsMember {

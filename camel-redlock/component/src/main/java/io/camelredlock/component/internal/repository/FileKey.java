@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
  * A key that the read lock of a local file has taken, so that only one member processes that file. Thread-safe.
  *
  * <p>A key that contains the size or the time changes while the file grows, so each member may list the file under
- * another key. A second lease on the file's path keeps them apart. The lease on the key stays, because members of
- * release 0.3.0 take only that one. If the file has changed by the time its route starts, the key that later polls will
+ * another key. A second lease on the file's path keeps them apart. The lease on the key keeps two files with one key
+ * apart, and writes the mark. If the file has changed by the time its route starts, the key that later polls will
  * compute is marked as done instead.
  *
  * <p>The key ends with its exchange, as the consumer's options say. Camel's own call may never come, because Camel
@@ -168,10 +168,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
         return this;
     }
 
-    /**
-     * If the file has changed since it was listed, this takes its new key too, so that a member of release 0.3.0 which
-     * lists the file now skips it.
-     */
+    /** If the file has changed since it was listed, this takes its new key too, in order to mark that one. */
     @Override
     public void onBeforeRoute(Route route, Exchange exchange) {
         if (wasTakenBy(exchange)) {

@@ -8,14 +8,9 @@ import java.util.concurrent.TimeUnit;
  * What a quorum has answered to the read of a mark, which is the record of finished work.
  *
  * @param number the highest number that a node has for the mark; empty if none has the mark
- * @param sinceClearMillis the shortest time that a node reports since somebody cleared all marks of this name; 0 if a
- *     node cannot tell
+ * @param sinceClearMillis the shortest time that a node reports since somebody cleared all marks of this name
  */
 public record MarkReading(OptionalLong number, long sinceClearMillis) {
-
-    boolean knowsOfClears() {
-        return sinceClearMillis > 0;
-    }
 
     boolean rulesOutClearWithin(long nanos) {
         return sinceClearMillis > TimeUnit.NANOSECONDS.toMillis(nanos);

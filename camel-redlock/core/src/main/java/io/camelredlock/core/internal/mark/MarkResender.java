@@ -140,9 +140,7 @@ public final class MarkResender {
         }
 
         private CompletableFuture<Void> copyUnlessCleared(MarkReading found) {
-            if (!found.knowsOfClears()) {
-                giveUp("its lease has ended, and the nodes do not tell whether somebody has cleared the marks since");
-            } else if (!found.rulesOutClearWithin(timers.nowNotAhead() - finishedNanos)) {
+            if (!found.rulesOutClearWithin(timers.nowNotAhead() - finishedNanos)) {
                 settle();
             }
             return copy();

@@ -20,7 +20,7 @@ public final class DataMarker {
 
     /**
      * A digit after the random part of a marker, which says that the address has led elsewhere and returned to the
-     * server (S-D4). Earlier releases ignore it.
+     * server (S-D4).
      */
     private static final String RETURNED = "a";
 

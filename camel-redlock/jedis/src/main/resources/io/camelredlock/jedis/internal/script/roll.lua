@@ -2,9 +2,8 @@
 --
 -- KEYS    of each command: the roll, a sorted set of these entries:
 --           'MARKER NAME TEXT'         a member's line, scored by the number of the member's call that wrote it
---           'MARKER date NAME:NUMBER'  scored by a time at which that call had been made. Release 0.5.0 keeps dates and ignores them.
---           'MARKER since -'           its date says since when the roll exists (S-P9). It looks like a line to the scripts of releases
---                                      0.5.0 and 0.6.0, so they keep it, but it is too short for their members to read it as one.
+--           'MARKER date NAME:NUMBER'  scored by a time at which that call had been made.
+--           'MARKER since -'           its date says since when the roll exists (S-P9). It is too short to be read as a line.
 --           'top'                      scored by a time above all fencing tokens
 -- Each    words, and then equally many numbers; readRequest names them
 -- Lines   OK score entry,score entry... | LOST absent, if the line has vanished | LOST other, if the call is outdated
@@ -86,7 +85,7 @@ local function writeLines(request, roll)
   end
 end
 
--- S-P7: dates each line that has no date, such as one of release 0.5.0, or whose date lies ahead because the clock was set back.
+-- S-P7: dates each line that has no date, such as a new one, or whose date lies ahead because the clock was set back.
 -- Then it removes the dates that belong to no line.
 local function writeDates(request, roll)
   local rollKey, dates, shown = request.rollKey, roll.dates, roll.shown

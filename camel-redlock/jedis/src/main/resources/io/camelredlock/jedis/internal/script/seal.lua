@@ -4,8 +4,8 @@
 -- Gives   storedFingerprint, unless there is none or it has ended; fingerprintLeft, in ms or as PTTL gives it; sealedSince, under a seal
 --
 -- A seal promises that the ledger lists all grants from the time in its field 'since', so that an evicted lock leaves a trace.
--- A sealed fingerprint has no expiry, and the ledger's field 'until' says when it ends. Release 0.5.0 and earlier ones list nothing, but
--- each of their grants gives the fingerprint an expiry, and so breaks the seal.
+-- A sealed fingerprint has no expiry, and the ledger's field 'until' says when it ends. A grant that finds no seal lists nothing,
+-- and gives the fingerprint an expiry. So a 'since' that has outlasted an evicted fingerprint seals nothing.
 
 local storedFingerprint = configKey and call('GET', configKey)
 local fingerprintLeft = storedFingerprint and call('PTTL', configKey) or -2

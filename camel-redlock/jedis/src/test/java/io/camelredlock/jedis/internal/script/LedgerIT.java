@@ -138,10 +138,8 @@ final class LedgerIT {
             redis.command("HSET", LEDGER, "until", "1");
 
             assertThat(other.check().listedSinceMillis()).isEqualTo(since);
-            assertThat(redis.get(CONFIG).orElseThrow())
-                    .as("what an earlier release would find")
-                    .startsWith("other|");
             assertThat(other.ask(acquire("b", token(2))).outcome()).isEqualTo(Outcome.GRANTED);
+            assertThat(redis.get(CONFIG).orElseThrow()).startsWith("other|");
         }
     }
 

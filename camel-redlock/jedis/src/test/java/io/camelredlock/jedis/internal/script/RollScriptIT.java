@@ -93,7 +93,7 @@ final class RollScriptIT {
                 .hasMessageNotContaining("FAILED");
     }
 
-    /** Release 0.5.0 writes, rewrites and removes lines without touching their dates (S-P7). */
+    /** A stored roll may have lines without a date, with an outdated one, and dates without a line (S-P7). */
     private static void checkDates(RedisNode redis, Scripts.Script script) {
         String marker = "data:run:stream:1";
         String key = "redlock-node:roll";

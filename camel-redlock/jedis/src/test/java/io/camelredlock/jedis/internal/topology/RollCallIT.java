@@ -15,7 +15,7 @@ import io.camelredlock.core.Release;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
-import io.camelredlock.jedis.upgrade.EarlierRelease;
+import io.camelredlock.jedis.upgrade.ReleasedAclUser;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
@@ -145,7 +145,7 @@ class RollCallIT {
         Pair(RedisNodes nodes) throws InterruptedException {
             old = nodes.get(0);
             next = nodes.get(1);
-            nodes.forEach(EarlierRelease::createUser);
+            nodes.forEach(ReleasedAclUser::create);
             next.command("REPLICAOF", old.host(), Integer.toString(old.port()));
             held = Members.acquire(join(rollCall()), "orders");
             rival = ready(join(rollCall()));

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.engine;
 
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +24,6 @@ import org.apache.camel.spi.LifecycleStrategy;
 import org.apache.camel.spi.LogListener;
 import org.apache.camel.spi.ManagementStrategy;
 import org.apache.camel.spi.RoutePolicyFactory;
-import org.apache.camel.support.LifecycleStrategySupport;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
@@ -49,12 +45,7 @@ public final class EngineDependentBeans {
         ExtendedCamelContext extension = camel.getCamelContextExtension();
         ManagementStrategy management = camel.getManagementStrategy();
         Model model = extension.getContextPlugin(Model.class);
-        List<EventNotifier> notifiers = new ArrayList<>();
-        addMissing(EventNotifier.class, management.getEventNotifiers(), notifiers::add);
-        notifiers.forEach(management::addEventNotifier);
-        if (!notifiers.isEmpty()) {
-            camel.addLifecycleStrategy(new SingleNotifiers(notifiers));
-        }
+        addMissing(EventNotifier.class, management.getEventNotifiers(), management::addEventNotifier);
         addMissing(RoutePolicyFactory.class, camel.getRoutePolicyFactories(), camel::addRoutePolicyFactory);
         addMissing(InterceptStrategy.class, extension.getInterceptStrategies(), extension::addInterceptStrategy);
         addMissing(LifecycleStrategy.class, camel.getLifecycleStrategies(), camel::addLifecycleStrategy);
@@ -80,43 +71,6 @@ public final class EngineDependentBeans {
         return beans.getBeansOfType(type, false, true).entrySet().stream()
                 .filter(bean -> needsEngine(bean.getKey(), new HashSet<>()))
                 .map(Map.Entry::getValue);
-    }
-
-    /**
-     * An application may add its notifier by hand, for example in a route builder, because Camel used to overlook it.
-     * Camel would then call it twice, although it ignores a duplicate of all other kinds.
-     */
-    private static final class SingleNotifiers extends LifecycleStrategySupport {
-
-        private final List<EventNotifier> added;
-
-        SingleNotifiers(List<EventNotifier> added) {
-            this.added = added;
-        }
-
-        @Override
-        public void onContextInitializing(CamelContext camel) {
-            withdrawDuplicates(camel);
-        }
-
-        @Override
-        public void onContextStarting(CamelContext camel) {
-            withdrawDuplicates(camel);
-        }
-
-        @Override
-        public void onContextStarted(CamelContext camel) {
-            withdrawDuplicates(camel);
-        }
-
-        private void withdrawDuplicates(CamelContext camel) {
-            ManagementStrategy management = camel.getManagementStrategy();
-            for (EventNotifier notifier : added) {
-                if (Collections.frequency(management.getEventNotifiers(), notifier) > 1) {
-                    management.removeEventNotifier(notifier);
-                }
-            }
-        }
     }
 
     private boolean needsEngine(String bean, Set<String> seen) {

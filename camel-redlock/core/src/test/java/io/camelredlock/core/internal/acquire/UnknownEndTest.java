@@ -21,15 +21,15 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A user's own node builds its evidence with a released constructor, so it reports no unreleased grants (S-T4). */
-class ReleasedEvidenceTest {
+/** A member that cannot tell whether the last holder has released assumes that it has not (S-T4). */
+class UnknownEndTest {
 
     private final ModelCluster cluster = new ModelCluster(1);
     private final ModelServer server = cluster.servers().get(0);
     private final Member holder = cluster.member("a");
-    private final Member own = memberWithItsOwnNode();
+    private final Member doubter = memberInDoubt();
 
-    private Member memberWithItsOwnNode() {
+    private Member memberInDoubt() {
         ClientClock clock = new ClientClock(cluster.time(), 1);
         ModelNode link = new ModelNode(cluster.time(), clock, server);
         link.checkEvery(Duration.ofMillis(750));
@@ -49,14 +49,15 @@ class ReleasedEvidenceTest {
     private void assertWaitsFor(Lease first) {
         assertThat(server.isHeld(Resource.lock("orders"))).isFalse();
         assertThat(first.isValid()).isTrue();
-        assertThat(cluster.await(own.redlock().acquireAsync(own.redlock().request("orders")), Duration.ofSeconds(4)))
+        assertThat(cluster.await(
+                        doubter.redlock().acquireAsync(doubter.redlock().request("orders")), Duration.ofSeconds(4)))
                 .isPresent();
         assertThat(first.isValid()).isFalse();
     }
 
     @Test
     void aSteadyClockCostsNoWait() {
-        assertThat(cluster.tryAcquire(own, "orders")).isPresent();
+        assertThat(cluster.tryAcquire(doubter, "orders")).isPresent();
         assertThat(server.waits()).isZero();
     }
 
@@ -71,21 +72,21 @@ class ReleasedEvidenceTest {
 
     @Test
     void waitsAfterAGap() {
-        own.link(0).down(true);
+        doubter.link(0).down(true);
         server.stepClock(Duration.ofMinutes(-1));
         cluster.pass(Duration.ofSeconds(2));
         Lease first = cluster.tryAcquire(holder, "orders").orElseThrow();
 
         server.stepClock(Duration.ofMinutes(1));
-        own.link(0).down(false);
+        doubter.link(0).down(false);
 
         assertWaitsFor(first);
     }
 
     @Test
     void aSlowReplyDoesNotFailASingleAttempt() {
-        own.link(0).delay(Duration.ofMillis(20));
+        doubter.link(0).delay(Duration.ofMillis(20));
 
-        assertThat(cluster.tryAcquire(own, "orders")).isPresent();
+        assertThat(cluster.tryAcquire(doubter, "orders")).isPresent();
     }
 }
