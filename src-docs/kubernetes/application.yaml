@@ -1,4 +1,5 @@
 # An application with Spring Boot, camel-redlock-starter and the actuator.
+# Spring Boot turns its probes on when it runs on Kubernetes.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -25,6 +26,8 @@ spec:
           env:
             - name: CAMEL_CLUSTER_REDLOCK_NODES
               value: redis-0.redis:6379,redis-1.redis:6379,redis-2.redis:6379
+            - name: CAMEL_CLUSTER_REDLOCK_KEY_PREFIX
+              value: "redlock-orders:"
             - name: CAMEL_CLUSTER_REDLOCK_HEALTH_CHECK_MODE
               value: startup
             # A release that cannot reach Redis never turns ready. Nor does a pod that restarts during an outage, until that ends.

@@ -36,11 +36,9 @@ final class PagesTest {
         assertThat(page.missingFiles()).as("missing files in %s", page).isEmpty();
     }
 
-    /** {@code EarlierRelease} names pages in the history of the project. */
     @Test
     void sourcesNameOnlyPagesThatExist() {
         List<Path> sources = Repository.files("{**.java,**.lua,**.xml,**.yaml,**.json,**.properties,.ci/*}")
-                .filter(file -> !file.endsWith("EarlierRelease.java"))
                 .toList();
 
         assertThat(sources)
@@ -112,7 +110,7 @@ final class PagesTest {
         List<String> settings = Repository.read(tested)
                 .lines()
                 .map(line -> "`" + line.replace("camel.cluster.redlock.", "").replace(" ", "") + "`")
-                .filter(setting -> !setting.startsWith("`nodes="))
+                .filter(setting -> !setting.matches("`(nodes|key-prefix)=.*"))
                 .toList();
 
         assertThat(ManualPage.of("src-docs/redis/settings.md").text().lines())
