@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package application;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
 /** Runs a poller and a nightly job, each on one member. */
@@ -10,10 +9,7 @@ public class Routes extends RouteBuilder {
     @Override
     public void configure() {
         // Only the leader of "inbox" polls the folder.
-        from("master:inbox:file:{{inbox}}?move=done")
-                .routeId("inbox")
-                .routePolicy(new RedlockLeadershipPolicy())
-                .log("Importing ${file:name}");
+        from("master:inbox:file:{{inbox}}?move=done").routeId("inbox").log("Importing ${file:name}");
 
         // All members fire at night, and one of them does the work.
         from("quartz:report?cron={{report.cron}}&trigger.timeZone=Europe/Berlin")

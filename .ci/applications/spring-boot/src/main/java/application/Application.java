@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package application;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -17,9 +16,7 @@ public class Application extends RouteBuilder {
     @Override
     public void configure() {
         // Only the leader of "inbox" polls the folder.
-        from("master:inbox:file:{{inbox}}?move=done")
-                .routePolicy(new RedlockLeadershipPolicy())
-                .log("Importing ${file:name}");
+        from("master:inbox:file:{{inbox}}?move=done").log("Importing ${file:name}");
 
         // All members fire at night, and one of them does the work.
         from("quartz:report?cron={{report.cron}}&trigger.timeZone=Europe/Berlin")

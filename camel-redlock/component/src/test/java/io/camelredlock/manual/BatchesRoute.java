@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.LoggingLevel;
 import org.apache.camel.builder.RouteBuilder;
 
@@ -18,7 +17,6 @@ public class BatchesRoute extends RouteBuilder {
                         + "-${exchangeProperty.CamelSplitIndex}-${hash(${body})}");
 
         from("master:inbox:file:{{inbox}}?move=done")
-                .routePolicy(new RedlockLeadershipPolicy())
                 .split(body().tokenize("\n", 100, false))
                 .streaming()
                 .stopOnException()

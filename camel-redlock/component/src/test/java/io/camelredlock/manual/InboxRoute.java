@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
 /** Imports files on the leader of "inbox". */
@@ -9,8 +8,6 @@ public class InboxRoute extends RouteBuilder {
 
     @Override
     public void configure() {
-        from("master:inbox:file:{{inbox}}?move=done")
-                .routePolicy(new RedlockLeadershipPolicy())
-                .to("bean:importer");
+        from("master:inbox:file:{{inbox}}?move=done").to("bean:importer");
     }
 }

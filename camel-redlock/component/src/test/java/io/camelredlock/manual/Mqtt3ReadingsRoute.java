@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
 /** Stores the readings of an MQTT 3 topic on the leader of "meters". */
@@ -9,14 +8,10 @@ public class Mqtt3ReadingsRoute extends RouteBuilder {
 
     @Override
     public void configure() {
-        RedlockLeadershipPolicy policy = new RedlockLeadershipPolicy();
-        policy.setStopConsumerFirst(true);
-
         onException(Exception.class).useOriginalMessage().to("file:{{rejected}}");
 
         from("master:meters:paho:readings?brokerUrl={{broker}}&clientId=billing&cleanSession=false&qos=1")
                 .routeId("readings")
-                .routePolicy(policy)
                 .to("bean:check")
                 .to("bean:store");
     }

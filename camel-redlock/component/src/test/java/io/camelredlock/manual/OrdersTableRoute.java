@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
 /** Imports rows on the leader of "orders". */
@@ -11,7 +10,6 @@ public class OrdersTableRoute extends RouteBuilder {
     public void configure() {
         from("master:orders:sql:select * from orders where not done"
                         + "?onConsume=update orders set done = true where id = :#id")
-                .routePolicy(new RedlockLeadershipPolicy())
                 .to("bean:importer");
     }
 }

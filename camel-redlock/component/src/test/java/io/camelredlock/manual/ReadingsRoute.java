@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import org.apache.camel.builder.RouteBuilder;
 
 /** Stores the readings of an MQTT topic on the leader of "meters". */
@@ -9,12 +8,8 @@ public class ReadingsRoute extends RouteBuilder {
 
     @Override
     public void configure() {
-        RedlockLeadershipPolicy policy = new RedlockLeadershipPolicy();
-        policy.setStopConsumerFirst(true);
-
         from("master:meters:paho-mqtt5:readings?brokerUrl={{broker}}&clientId=billing&cleanStart=false&qos=1"
                         + "&sessionExpiryInterval=86400&manualAcksEnabled=true")
-                .routePolicy(policy)
                 .to("bean:check")
                 .to("bean:store");
     }

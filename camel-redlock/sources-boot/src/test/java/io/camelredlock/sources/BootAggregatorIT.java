@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.benchmarks.routes.Postgres;
 import io.camelredlock.component.RedlockIdempotentRepository;
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.findings.StoredGroups;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.Journal;
@@ -123,7 +122,6 @@ final class BootAggregatorIT {
                 RouteBuilder.class,
                 () -> TestRoutes.of(r -> rest.apply(r.from("master:orders:file:" + inbox + "?delete=true&delay=50")
                                 .routeId("work")
-                                .routePolicy(new RedlockLeadershipPolicy())
                                 .convertBodyTo(String.class)
                                 .aggregate(r.constant("all"), StoredGroups::join)
                                 .aggregationRepository(groups(beans, name, table)))

@@ -5,7 +5,6 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.RouteFinding;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
@@ -135,11 +134,6 @@ record Application(Platform platform, Row row, Map<String, String> properties, I
 
     private void addRoute(CamelContext camel, RouteBuilder routes) {
         RouteDefinition route = routes.from("master:orders:" + row.uri()).routeId(row.source());
-        if (row.hasPolicy()) {
-            RedlockLeadershipPolicy policy = new RedlockLeadershipPolicy();
-            policy.setStopConsumerFirst(row.stopsConsumerFirst());
-            route.routePolicy(policy);
-        }
         if (row.hasOneStep()) {
             ProducerTemplate template = camel.createProducerTemplate();
             route.process(change -> {

@@ -3,11 +3,9 @@ package io.camelredlock.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.component.fixture.Mosquitto;
-import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
 import java.nio.file.Path;
@@ -55,10 +53,11 @@ final class BrokerCuresIT {
                 CureRun run = new CureRun(folder)) {
             kafka.create(List.of("orders"));
             String uri = "kafka:orders?groupId=billing&brokers=" + kafka.address
-                    + "&autoOffsetReset=earliest&breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF;
+                    + "&autoOffsetReset=earliest&breakOnFirstError=true&pollOnError=RECONNECT&"
+                    + KafkaBroker.COMMITS_ITSELF;
 
             run.sendingWith(item -> kafka.send("orders", item))
-                    .start(r -> run.addWork(r.from("master:orders:" + uri).routePolicy(new RedlockLeadershipPolicy())))
+                    .start(r -> run.addWork(r.from("master:orders:" + uri)))
                     .awaitSubscription()
                     .assertThatNothingIsLost();
         }
@@ -101,8 +100,7 @@ final class BrokerCuresIT {
             run.sendingWith(item -> broker.publish("readings", item)).start(r -> {
                 r.getContext().addComponent("paho-mqtt5", new Mqtt5Subscriber());
                 run.addWork(r.from("master:orders:paho-mqtt5:readings?clientId=billing&cleanStart=false&qos=1"
-                                + "&sessionExpiryInterval=86400&manualAcksEnabled=true&brokerUrl=" + broker.url())
-                        .routePolicy(TestRoutes.stopConsumerFirst()));
+                        + "&sessionExpiryInterval=86400&manualAcksEnabled=true&brokerUrl=" + broker.url()));
             });
 
             run.awaitSubscription().assertThatNothingIsLost();
@@ -122,7 +120,6 @@ final class BrokerCuresIT {
                 r.getContext().addComponent("jms", queue.component());
                 r.from("master:orders:paho:readings?clientId=billing&cleanSession=false&qos=1&brokerUrl="
                                 + broker.url())
-                        .routePolicy(TestRoutes.stopConsumerFirst())
                         .process(hangsBeforeQueue ? run::check : message -> {})
                         .convertBodyTo(String.class)
                         .to("jms:work");

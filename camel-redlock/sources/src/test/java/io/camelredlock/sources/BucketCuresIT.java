@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockClusterView;
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -109,8 +108,7 @@ final class BucketCuresIT {
 
     private void addPoller(RouteBuilder r, String options, String shape) {
         r.bindToRegistry("s3", client);
-        RouteDefinition route = r.from("master:orders:aws2-s3:" + bucket + "?amazonS3Client=#s3" + options)
-                .routePolicy(new RedlockLeadershipPolicy());
+        RouteDefinition route = r.from("master:orders:aws2-s3:" + bucket + "?amazonS3Client=#s3" + options);
         run.addWork(
                 switch (shape) {
                     case "threads" -> route.threads(1, 1);

@@ -179,7 +179,7 @@ final class DebeziumRefusalIT {
                 .containsOnlyOnce(name + " DebeziumConsumer"));
     }
 
-    /** The policy refuses a row before the first step, so no error handler gets it. */
+    /** The route refuses a row before the first step, so no error handler gets it. */
     @Test
     void aHandlerForEveryExceptionDoesNotTakeTheRefusal() throws Exception {
         handlesEveryException = true;
@@ -232,7 +232,7 @@ final class DebeziumRefusalIT {
             }
             r.from(uri)
                     .routeId("changes")
-                    .routePolicy(TestRoutes.stopConsumerFirst(), new RefusalWatch())
+                    .routePolicy(new RefusalWatch())
                     .process(change -> CompletableFuture.runAsync(
                                     () -> template.send("direct:work", change), work -> new Thread(work).start())
                             .join());

@@ -5,7 +5,6 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
@@ -224,7 +223,7 @@ final class JmsCuresIT {
 
     private RouteDefinition from(RouteBuilder r, String connections, String destination) {
         r.getContext().addComponent("jms", component(connections));
-        return r.from("master:orders:jms:" + destination).routePolicy(new RedlockLeadershipPolicy());
+        return r.from("master:orders:jms:" + destination);
     }
 
     /** Spring Boot gives an application the caching factory, or on request the pool. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.sources;
 
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.fixture.KafkaBroker;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
@@ -75,7 +74,7 @@ final class KafkaCommitCost {
                 + (commits == Commits.OUR_FACTORY ? KafkaBroker.COMMITS_ITSELF : KafkaBroker.ROUTE_COMMITS);
         try (TestMember member = TestMember.of(redis, "a")) {
             member.route(TestRoutes.of(r -> {
-                        RouteDefinition route = r.from(uri).routePolicy(new RedlockLeadershipPolicy());
+                        RouteDefinition route = r.from(uri);
                         if (commits == Commits.CAMELS_FACTORY_AND_COMPLETION_BLOCK) {
                             route.onCompletion()
                                     .onCompleteOnly()

@@ -4,7 +4,6 @@ package io.camelredlock.sources;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,10 +108,7 @@ final class KafkaHandOver {
                     .replaceFirst("&pollTimeoutMs=\\d+", "")
                     .replace("groupId=", "pollTimeoutMs=" + pollTimeout + "&groupId=" + pollTimeout);
             RouteBuilder.addRoutes(
-                    camel,
-                    routes -> routes.from("master:orders:" + uri)
-                            .routePolicy(new RedlockLeadershipPolicy())
-                            .process(exchange -> noteRecord()));
+                    camel, routes -> routes.from("master:orders:" + uri).process(exchange -> noteRecord()));
         }
 
         private void noteRecord() {

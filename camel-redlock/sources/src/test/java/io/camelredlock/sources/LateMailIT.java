@@ -74,8 +74,18 @@ final class LateMailIT {
     @ParameterizedTest
     @ValueSource(strings = {"delete=true", "moveTo=done"})
     void theLateMailComesAgainAndNoOtherIsLost(String option) throws Exception {
-        start(r -> ledRoute(r, "&" + option)
-                .routePolicy(new RedlockLeadershipPolicy())
+        start(r -> ledRoute(r, "&" + option).process(this::store));
+
+        loseLease();
+
+        assertThat(lost()).isEmpty();
+        assertThat(repeated()).containsExactly(LATE);
+    }
+
+    @Test
+    void theLateMailComesAgainDespiteAnIdempotentConsumer() throws Exception {
+        start(r -> ledRoute(r, "&delete=true")
+                .idempotentConsumer(r.header("Message-ID"), new MemoryIdempotentRepository())
                 .process(this::store));
 
         loseLease();
@@ -85,15 +95,15 @@ final class LateMailIT {
     }
 
     @Test
-    void theLateMailComesAgainWithoutThePolicyAndDespiteAnIdempotentConsumer() throws Exception {
-        start(r -> ledRoute(r, "&delete=true")
-                .idempotentConsumer(r.header("Message-ID"), new MemoryIdempotentRepository())
-                .process(this::store));
+    void aHandlerForEveryExceptionLosesNoMail() throws Exception {
+        start(r -> {
+            r.onException(Exception.class).handled(true).log("A mail has failed");
+            r.from("master:orders:" + inbox + "&delete=true").routeId("mail").process(this::store);
+        });
 
         loseLease();
 
         assertThat(lost()).isEmpty();
-        assertThat(repeated()).containsExactly(LATE);
     }
 
     @Test
@@ -127,22 +137,6 @@ final class LateMailIT {
         loseLease();
 
         assertThat(lost()).hasSize(1);
-    }
-
-    @Test
-    void aRouteWithAHandlerForEveryExceptionLosesAMail() throws Exception {
-        start(
-                r -> {
-                    r.onException(Exception.class).handled(true).log("A mail has failed");
-                    r.from("master:orders:" + inbox + "&delete=true")
-                            .routeId("mail")
-                            .process(this::store);
-                },
-                "on-exception-takes-item");
-
-        loseLease();
-
-        assertThat(lost()).isNotEmpty();
     }
 
     @Test

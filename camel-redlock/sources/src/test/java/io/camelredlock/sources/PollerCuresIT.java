@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockIdempotentRepository;
-import io.camelredlock.component.RedlockLeadershipPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -51,7 +49,7 @@ final class PollerCuresIT {
         run.close();
     }
 
-    /** The cures of move-failed, pre-move and files-remembered-in-memory lead to these options. */
+    /** The cures of pre-move and files-remembered-in-memory lead to these options. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -71,14 +69,14 @@ final class PollerCuresIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"moveFailed=failed, move-failed", "preMove=busy, pre-move"})
-    void withoutItsCureAFolderLosesTheFile(String option, String finding) throws Exception {
-        run.start(r -> run.addWork(r.from(LED_INBOX + option)), finding);
-        run.send(CureRun.CUT, CureRun.CUT);
+    @ValueSource(strings = {"moveFailed=failed", "preMove=busy"})
+    void aLostLeaseParksNoFile(String option) throws Exception {
+        String[] findings = option.startsWith("preMove") ? new String[] {"pre-move"} : new String[0];
+        run.start(r -> run.addWork(r.from(LED_INBOX + option)), findings);
 
-        run.cutOffUntil(run::hasSuccessor);
+        run.loseLease();
 
-        assertThat(run.lost()).contains(CureRun.CUT);
+        run.awaitAll();
     }
 
     @ParameterizedTest
@@ -100,7 +98,7 @@ final class PollerCuresIT {
     void aForcedCompletionSavesAGroupUnlessTheLeaseIsLost(boolean losesLease) throws Exception {
         Queue<Object> completed = new ConcurrentLinkedQueue<>();
         run.start(r -> {
-            RouteDefinition route = r.from(LED_INBOX + "delete=true").routePolicy(new RedlockLeadershipPolicy());
+            RouteDefinition route = r.from(LED_INBOX + "delete=true");
             run.addWork(route);
             route.aggregate(r.constant(1), AggregationStrategies.groupedBody())
                     .completionSize(1_000)

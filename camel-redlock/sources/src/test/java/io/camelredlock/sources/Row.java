@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * tolerances of their own, so they cannot differ from the page. In a cell, only a bold "loses" or "repeats" counts, and
  * "up to N" behind it limits the items of each event.
  *
- * @param section has the URI in a code block, a sentence that begins with "Add" and one that begins with "Tested with"
+ * @param section has the URI in a code block, a sentence that begins with "Tested with", and perhaps a line that
+ *     begins with "Add"
  */
 record Row(String source, String orderly, String lostLease, String crash, String restart, String section) {
 
@@ -99,14 +100,6 @@ record Row(String source, String orderly, String lostLease, String crash, String
                 .collect(Collectors.toMap(setting -> setting.group(1), setting -> setting.group(2)));
     }
 
-    boolean hasPolicy() {
-        return adds("the policy");
-    }
-
-    boolean stopsConsumerFirst() {
-        return adds("`stopConsumerFirst`");
-    }
-
     boolean hasGuidesComponent() {
         return adds("[the guide's component]");
     }
@@ -124,7 +117,7 @@ record Row(String source, String orderly, String lostLease, String crash, String
     }
 
     private boolean adds(String words) {
-        return find("\nAdd (.*?)\\.\\s", section).contains(words);
+        return section.contains("\nAdd " + words);
     }
 
     /** Returns the ids of the findings that remain. */

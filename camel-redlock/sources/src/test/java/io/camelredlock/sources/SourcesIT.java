@@ -63,7 +63,7 @@ final class SourcesIT {
 
     @Test
     void aPlainDebeziumRouteIsSentToItsRow(@TempDir Path folder) throws Exception {
-        Row plain = Row.of("Debezium").without("the policy|only the step below");
+        Row plain = Row.of("Debezium").without("only the step below");
 
         try (Source source = Servers.start(plain, folder)) {
             assertThat(new Rehearsal(new PlainCamel(), plain, source).findings())
