@@ -17,10 +17,38 @@ import java.util.stream.Stream;
 /**
  * What a message costs in a Camel route with a lock, a permit or a key, beside Redisson, Spring Integration and Camel's
  * JDBC repository. All routes take turns in one JVM. For a profiler, {@code -Droutes=REGEX} selects some of them.
+ *
+ * <p>The part {@code callers} calls each route from threads that wait for it. The part {@code queues} puts a backlog
+ * into {@code seda:}, with one consumer and with eight. {@code -Dparts=NAME} selects one.
  */
 final class MessageCost {
 
     private record Series(String route, boolean isDuplicate, int threads, List<Effort> turns, Row row) {}
+
+    private record QueueSeries(String route, int consumers, List<Effort> turns, Samples times) {
+
+        void send(Application application, List<String> keys) {
+            application.sendThroughQueue(route, keys, consumers);
+        }
+
+        void measure(Application application, List<String> keys) {
+            turns.add(Effort.perItem(keys.size(), () -> {
+                long began = System.nanoTime();
+                send(application, keys);
+                times.add(System.nanoTime() - began);
+            }));
+        }
+
+        Row row(int messages) {
+            Effort effort = Effort.median(turns);
+            return new Row()
+                    .with("route", route)
+                    .with("consumers", consumers)
+                    .with("perSecond", messages * 1e6 / times.medianMicros())
+                    .with("cpuMicros", effort.cpuMicros())
+                    .with("allocatedKb", effort.kilobytes());
+        }
+    }
 
     private final LongAdder worked = new LongAdder();
     private final List<Series> all = new ArrayList<>();
@@ -33,12 +61,12 @@ final class MessageCost {
         Stream.of(
                         GuardedRoutes.BARE,
                         GuardedRoutes.LOCK_STEP,
-                        GuardedRoutes.SYNCHRONOUS_LOCK,
+                        GuardedRoutes.ASYNCHRONOUS_LOCK,
                         GuardedRoutes.LOCK_POLICY,
                         GuardedRoutes.REDISSON_LOCK,
                         GuardedRoutes.SPRING_LOCK,
                         GuardedRoutes.PERMIT,
-                        GuardedRoutes.SYNCHRONOUS_PERMIT,
+                        GuardedRoutes.ASYNCHRONOUS_PERMIT,
                         GuardedRoutes.REDISSON_PERMIT)
                 .forEach(route -> add(route, false));
         for (boolean isDuplicate : List.of(false, true)) {
@@ -50,17 +78,51 @@ final class MessageCost {
 
     public static void main(String[] arguments) throws Exception {
         Report report = new Report("message-cost");
+        String parts = System.getProperty("parts", "callers,queues");
+        if (parts.contains("callers")) {
+            measureCallers(Scale.of(arguments), report);
+        }
+        if (parts.contains("queues")) {
+            measureQueues(Scale.of(arguments), report);
+        }
+        report.print();
+    }
+
+    private static void measureCallers(Scale scale, Report report) throws Exception {
         // Like the Redis beside it, it never waits for the disk.
         Optional<Integer> postgres =
                 isSelected(GuardedRoutes.JDBC_KEY) ? Postgres.start("fsync=off") : Optional.empty();
         if (postgres.isEmpty() && isSelected(GuardedRoutes.JDBC_KEY)) {
             System.out.println("The JDBC repository is left out, because PostgreSQL's initdb is not on the PATH.");
         }
-        MessageCost cost = new MessageCost(postgres, Scale.of(arguments));
+        MessageCost cost = new MessageCost(postgres, scale);
         cost.measureEffort();
         cost.countRoundTrips();
         cost.all.forEach(series -> report.add(series.row()));
-        report.print();
+    }
+
+    private static void measureQueues(Scale scale, Report report) throws Exception {
+        List<QueueSeries> queues = Stream.of(
+                        GuardedRoutes.BARE,
+                        GuardedRoutes.LOCK_STEP,
+                        GuardedRoutes.ASYNCHRONOUS_LOCK,
+                        GuardedRoutes.PERMIT)
+                .filter(MessageCost::isSelected)
+                .flatMap(route -> Stream.of(1, 8)
+                        .map(consumers -> new QueueSeries(route, consumers, new ArrayList<>(), new Samples())))
+                .toList();
+        int messages = scale.pick(500, 2_000);
+        try (RedisNodes nodes = RedisNodes.start(1);
+                GuardedRoutes routes = new GuardedRoutes(nodes.addresses(), Optional.empty(), () -> {});
+                Application application = new Application(nodes.addresses(), routes)) {
+            for (int sent = 0; sent < scale.warmUpLocks(); sent += messages) {
+                queues.forEach(queue -> queue.send(application, Application.newKeys(messages)));
+            }
+            for (int turn = 0; turn < scale.pick(3, 9); turn++) {
+                queues.forEach(queue -> queue.measure(application, Application.newKeys(messages)));
+            }
+        }
+        queues.forEach(queue -> report.add(queue.row(messages)));
     }
 
     private static boolean isSelected(String route) {

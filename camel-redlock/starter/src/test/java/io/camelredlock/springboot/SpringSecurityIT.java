@@ -51,7 +51,7 @@ import org.springframework.web.bind.annotation.RestController;
 final class SpringSecurityIT {
 
     private static final InheritableThreadLocal<String> STAGE = new InheritableThreadLocal<>();
-    private static final String ORIGIN = "nobody in production, with the application's class loader";
+    private static final String NOBODY = "nobody in null, with the application's class loader";
 
     private final SecurityContextHolderStrategy usual = SecurityContextHolder.getContextHolderStrategy();
     private final HttpClient http = HttpClient.newHttpClient();
@@ -67,7 +67,7 @@ final class SpringSecurityIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/lazy", "/order"})
+    @ValueSource(strings = {"/lazy", "/asynchronous"})
     void workAfterALockNeverRunsAsAnotherUser(String firstRequest) throws Exception {
         STAGE.set("production"); // each test has a thread of its own
         try (RedisNodes redis = RedisNodes.start(1);
@@ -83,19 +83,19 @@ final class SpringSecurityIT {
                     .isNull();
 
             get(spring, firstRequest, "ann");
-            assertThat(answersToOthers(spring)).containsExactly(ORIGIN);
-            assertThat(get(spring, "/synchronous", "bob")).startsWith("bob in production");
+            assertThat(answersToOthers(spring)).containsExactly(NOBODY);
+            assertThat(get(spring, "/order", "bob")).startsWith("bob in production");
 
             get(spring, "/restart", "operator");
-            assertThat(answersToOthers(spring)).containsExactly(ORIGIN);
+            assertThat(answersToOthers(spring)).containsExactly(NOBODY);
         }
     }
 
-    /** A quick grant may leave the route on the thread of its caller. */
+    /** A quick grant may leave even an asynchronous step on the thread of its caller. */
     private Set<String> answersToOthers(ConfigurableApplicationContext spring) throws Exception {
         Set<String> answers = new TreeSet<>();
         for (int i = 0; i < 20; i++) {
-            String answer = get(spring, "/order", "user-" + i);
+            String answer = get(spring, "/asynchronous", "user-" + i);
             if (!answer.startsWith("user-" + i + " ")) {
                 answers.add(answer);
             }
@@ -185,9 +185,9 @@ final class SpringSecurityIT {
             return send("redlock:orders?timeout=60s");
         }
 
-        @GetMapping("/synchronous")
-        String synchronousOrder() throws Exception {
-            return send("redlock:orders?timeout=60s&synchronous=true");
+        @GetMapping("/asynchronous")
+        String asynchronousOrder() throws Exception {
+            return send("redlock:orders?timeout=60s&synchronous=false");
         }
 
         private String send(String lock) throws Exception {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks.routes;
 
+import org.apache.camel.builder.LambdaRouteBuilder;
+import org.apache.camel.builder.RouteBuilder;
+import java.util.concurrent.Semaphore;
 import io.camelredlock.benchmarks.clients.Samples;
 import io.camelredlock.component.RedlockClusterService;
 import java.util.List;
@@ -22,6 +25,7 @@ public final class Application implements AutoCloseable {
 
     private final DefaultCamelContext context = new DefaultCamelContext();
     private final ExecutorService consumers = Executors.newCachedThreadPool();
+    private final Semaphore dequeued = new Semaphore(0);
     private final ProducerTemplate template;
 
     public Application(String redis, RoutesBuilder routes) throws Exception {
@@ -51,6 +55,29 @@ public final class Application implements AutoCloseable {
     /** Sends the same body again and again, until this value of {@link System#nanoTime}. */
     public CompletableFuture<Samples> repeat(String route, Object body, int threads, long endNanos) {
         return send(route, () -> System.nanoTime() - endNanos < 0 ? body : null, threads);
+    }
+
+    /**
+     * Puts the bodies into a {@code seda:} queue whose consumers call {@code direct:ROUTE}, and waits until all have
+     * succeeded, so a failure lets the benchmark time out. The queue is so large that no step frees its thread to keep it from overflowing.
+     */
+    public void sendThroughQueue(String route, List<?> bodies, int concurrentConsumers) {
+        String id = route + "-" + concurrentConsumers;
+        String queue = "seda:" + id + "?size=1000000&concurrentConsumers=" + concurrentConsumers;
+        if (context.getRoute(id) == null) {
+            addRoute(routes -> routes.from(queue).routeId(id).to("direct:" + route).process(any -> dequeued.release()));
+        }
+        var endpoint = context.getEndpoint(queue);
+        bodies.forEach(body -> template.sendBody(endpoint, body));
+        dequeued.acquireUninterruptibly(bodies.size());
+    }
+
+    private void addRoute(LambdaRouteBuilder route) {
+        try {
+            RouteBuilder.addRoutes(context, route);
+        } catch (Exception refused) {
+            throw new IllegalStateException(refused);
+        }
     }
 
     private CompletableFuture<Samples> send(String route, Supplier<@Nullable Object> backlog, int threads) {

@@ -25,14 +25,14 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
 
     public static final String BARE = "bare";
     public static final String LOCK_STEP = "lock-step";
-    public static final String SYNCHRONOUS_LOCK = "lock-step-synchronous";
+    public static final String ASYNCHRONOUS_LOCK = "lock-step-asynchronous";
     public static final String LOCK_POLICY = "lock-policy";
     public static final String REDISSON_LOCK = "redisson-lock";
     public static final String JAVA_LOCK = "java-lock";
     public static final String SPRING_LOCK = "spring-lock";
     public static final String SPRING_PUB_SUB_LOCK = "spring-lock-pub-sub";
     public static final String PERMIT = "permit";
-    public static final String SYNCHRONOUS_PERMIT = "permit-synchronous";
+    public static final String ASYNCHRONOUS_PERMIT = "permit-asynchronous";
     public static final String REDISSON_PERMIT = "redisson-permit";
     public static final String KEY = "key";
     public static final String JDBC_KEY = "jdbc-key";
@@ -74,8 +74,8 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
         policy.setResource("invoice-${body}");
         from("direct:" + BARE).process(exchange -> work.run());
         from("direct:" + LOCK_STEP).toD("redlock:invoice-${body}").process(exchange -> work.run());
-        from("direct:" + SYNCHRONOUS_LOCK)
-                .toD("redlock:invoice-${body}?synchronous=true")
+        from("direct:" + ASYNCHRONOUS_LOCK)
+                .toD("redlock:invoice-${body}?synchronous=false")
                 .process(exchange -> work.run());
         from("direct:" + LOCK_POLICY).policy(policy).process(exchange -> work.run());
         from("direct:" + REDISSON_LOCK).process(exchange -> under(redisson.getLock(name(exchange))));
@@ -84,8 +84,8 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
         RedlockClusterService service = getContext().hasService(RedlockClusterService.class);
         from("direct:" + JAVA_LOCK).process(exchange -> underLease(service.redlock(), name(exchange)));
         from("direct:" + PERMIT).to("redlock:supplier?permits=" + PERMITS).process(exchange -> work.run());
-        from("direct:" + SYNCHRONOUS_PERMIT)
-                .to("redlock:carrier?synchronous=true&permits=" + PERMITS)
+        from("direct:" + ASYNCHRONOUS_PERMIT)
+                .to("redlock:carrier?synchronous=false&permits=" + PERMITS)
                 .process(exchange -> work.run());
         from("direct:" + REDISSON_PERMIT).process(exchange -> underPermit());
         from("direct:" + KEY)

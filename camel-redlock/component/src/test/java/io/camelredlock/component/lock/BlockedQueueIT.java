@@ -55,7 +55,7 @@ final class BlockedQueueIT extends OneLockContext {
     @Test
     void otherOrdersPassABusyOneBeforeTheQueueOverflows() throws Exception {
         startWork(QUEUE, LOCK);
-        Lease theirs = locks.heldByOther("order-0");
+        Lease theirs = locks.keptByOther("order-0");
         ProducerTemplate sender = locks.template();
 
         IntStream.range(0, 60).forEach(order -> sendWithoutHurry(sender, order));
@@ -68,7 +68,7 @@ final class BlockedQueueIT extends OneLockContext {
     @Test
     void aSenderThatBlocksIsSlowedDown() throws Exception {
         startWork(QUEUE, LOCK);
-        Lease theirs = locks.heldByOther("order-0");
+        Lease theirs = locks.keptByOther("order-0");
         ProducerTemplate sender = locks.template();
 
         CompletableFuture<Void> sending = CompletableFuture.runAsync(
@@ -87,7 +87,7 @@ final class BlockedQueueIT extends OneLockContext {
         startWork(QUEUE, LOCK);
         ProducerTemplate sender = locks.template();
         for (int round = 1; round <= 2; round++) { // a waiter that has got its lock makes room again
-            Lease theirs = locks.heldByOther("order-0");
+            Lease theirs = locks.keptByOther("order-0");
             IntStream.range(0, 1_011).forEach(any -> sendWithoutHurry(sender, 0));
             IntStream.range(0, 5).forEach(any -> sender.sendBody(QUEUE, 0));
 
@@ -109,7 +109,7 @@ final class BlockedQueueIT extends OneLockContext {
         MockEndpoint dead = locks.context.getEndpoint("mock:dead", MockEndpoint.class);
         AtomicInteger deadLetters = new AtomicInteger();
         dead.whenAnyExchangeReceived(any -> deadLetters.incrementAndGet());
-        locks.heldByOther("order-0");
+        locks.keptByOther("order-0");
         ProducerTemplate sender = locks.template();
         IntStream.range(0, 80).forEach(any -> sender.sendBody("seda:work", 0));
 
@@ -149,7 +149,7 @@ final class BlockedQueueIT extends OneLockContext {
     @Tag("slow")
     void aForcedStopEndsALongWait(String source) throws Exception {
         locks.context.getShutdownStrategy().setTimeout(1);
-        locks.heldByOther("order-0");
+        locks.keptByOther("order-0");
         startWork(source, "redlock:order-0?timeout=1h");
         if (source.startsWith("seda:")) {
             locks.template().sendBody(source, 0);
@@ -168,7 +168,7 @@ final class BlockedQueueIT extends OneLockContext {
         assumeTrue(Mosquitto.binary().isPresent(), "Mosquitto is not installed");
         try (Mosquitto broker = new Mosquitto(folder)) {
             startWork("paho:orders?qos=1&brokerUrl=" + broker.url(), LOCK);
-            Lease theirs = locks.heldByOther("order-0");
+            Lease theirs = locks.keptByOther("order-0");
 
             for (int order = 0; order < 30; order++) {
                 broker.publish("orders", order);

@@ -68,7 +68,7 @@ final class HolderNeedsThreadIT extends OneLockContext {
             }
         });
         if (shape.equals("permit")) {
-            locks.heldByOther("orders#2");
+            locks.keptByOther("orders#2");
         }
 
         locks.template().sendBody("direct:in", "work");
@@ -121,7 +121,7 @@ final class HolderNeedsThreadIT extends OneLockContext {
             r.from("direct:reply").to(ExchangePattern.InOut, "jms:partner");
             r.from("direct:in").to("direct:before").to(LOCK).to("direct:under").process(this::work);
         });
-        Lease theirs = locks.heldByOther("orders");
+        Lease theirs = locks.keptByOther("orders");
         AsyncProducer producer = locks.context.getEndpoint("direct:in").createAsyncProducer();
         producer.start();
         for (int call = 0; call < CALLERS; call++) {
@@ -190,7 +190,7 @@ final class HolderNeedsThreadIT extends OneLockContext {
                     .process(this::work);
             r.from("direct:in").to("redlock:stock?timeout=50s").to("seda:work");
         });
-        Lease theirs = locks.heldByOther("orders");
+        Lease theirs = locks.keptByOther("orders");
         queueWaiters("seda:work", 1);
 
         locks.template().sendBody("direct:in", "holder");

@@ -66,9 +66,9 @@ public enum RouteStopState {
     }
 
     /** Returns how long ago a caller of this method first saw that a stop {@linkplain #isDue is due}, or zero. */
-    public static Duration timeInStop(Route route) {
+    public static Duration timeInStop(Route route, long nowNanos) {
         Listener listener = serviceOf(route, Listener.class);
-        return listener == null ? Duration.ZERO : listener.timeInStop();
+        return listener == null ? Duration.ZERO : listener.timeInStop(nowNanos);
     }
 
     /** Whether Camel or a route policy stops the consumer or has stopped it. */
@@ -125,8 +125,7 @@ public enum RouteStopState {
             }
         }
 
-        Duration timeInStop() {
-            long now = System.nanoTime();
+        Duration timeInStop(long now) {
             Long since = isDue(route) ? Objects.requireNonNullElse(dueSinceNanos, now) : null;
             dueSinceNanos = since;
             return since == null ? Duration.ZERO : Duration.ofNanos(now - since);
