@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks;
 
+import io.camelredlock.benchmarks.clients.Samples;
 import io.camelredlock.benchmarks.routes.Application;
 import io.camelredlock.benchmarks.routes.DistantLink;
 import io.camelredlock.benchmarks.routes.Effort;

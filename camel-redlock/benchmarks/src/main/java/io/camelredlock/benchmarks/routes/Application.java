@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.benchmarks.routes;
 
-import org.apache.camel.builder.LambdaRouteBuilder;
-import org.apache.camel.builder.RouteBuilder;
-import java.util.concurrent.Semaphore;
 import io.camelredlock.benchmarks.clients.Samples;
 import io.camelredlock.component.RedlockClusterService;
 import java.util.List;
@@ -13,10 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.RoutesBuilder;
+import org.apache.camel.builder.LambdaRouteBuilder;
+import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.jspecify.annotations.Nullable;
 
@@ -59,13 +59,14 @@ public final class Application implements AutoCloseable {
 
     /**
      * Puts the bodies into a {@code seda:} queue whose consumers call {@code direct:ROUTE}, and waits until all have
-     * succeeded, so a failure lets the benchmark time out. The queue is so large that no step frees its thread to keep it from overflowing.
+     * succeeded, so a failure lets the benchmark time out. The queue is so large that it is never half full.
      */
     public void sendThroughQueue(String route, List<?> bodies, int concurrentConsumers) {
         String id = route + "-" + concurrentConsumers;
         String queue = "seda:" + id + "?size=1000000&concurrentConsumers=" + concurrentConsumers;
         if (context.getRoute(id) == null) {
-            addRoute(routes -> routes.from(queue).routeId(id).to("direct:" + route).process(any -> dequeued.release()));
+            addRoute(routes ->
+                    routes.from(queue).routeId(id).to("direct:" + route).process(any -> dequeued.release()));
         }
         var endpoint = context.getEndpoint(queue);
         bodies.forEach(body -> template.sendBody(endpoint, body));

@@ -17,7 +17,9 @@ public final class KnownDifferences {
 
     public static Twins<TwinCase> twins() {
         return new Twins<TwinCase>()
-                .allow("Outside a transaction, the job may continue on another thread.", KnownDifferences::isOtherThread)
+                .allow(
+                        "Outside a transaction, the job may continue on another thread.",
+                        KnownDifferences::isOtherThread)
                 .allow(
                         "Camel's meters, `CamelToEndpoint` and `CamelFailureEndpoint` name the `redlock:` endpoint.",
                         KnownDifferences::namesOurEndpoint)
