@@ -202,16 +202,16 @@ final class DebeziumRefusalIT {
         assertThat(stored).doesNotContain(BAD, BAD - 1);
     }
 
-    /** Shows what src-docs/reference/known-issues.md admits. */
+    /** Debezium would count a refused row as done. */
     @ParameterizedTest
     @ValueSource(strings = {"&exceptionHandler=#own", "&bridgeErrorHandler=true"})
-    void aRouteWithItsOwnHandlerStillLosesTheRestOfTheBatch(String option) throws Exception {
+    void aRouteWithItsOwnHandlerRefusesNoRow(String option) throws Exception {
         member.context.getRegistry().bind("own", new LoggingExceptionHandler(member.context, getClass()));
         start(option);
 
         loseLeaseAmidABatch();
 
-        assertThat(lost()).isNotEmpty();
+        assertThat(refused).isNotDone();
     }
 
     private void start(String options) throws Exception {
