@@ -29,7 +29,7 @@ class FindingsTest {
                     "camel.main.auto-startup", "false",
                     "camel.routecontroller.enabled", "false",
                     "camel.cluster.redlock.nodes", "localhost:" + FreePorts.next(),
-                    "camel.redlock.acknowledged.auditNotes", "Move-Failed, open-groups");
+                    "camel.redlock.acknowledged.auditNotes", "Files-Remembered-In-Memory, open-groups");
         }
     }
 
@@ -44,7 +44,7 @@ class FindingsTest {
 
         RouteBuilder.addRoutes(
                 camel,
-                routes -> routes.from("master:notes:file:{{inbox}}/notes?moveFailed=bad&preMove=busy")
+                routes -> routes.from("master:notes:file:{{inbox}}/notes?noop=true&preMove=busy")
                         .routeId("auditNotes")
                         .log("Importing a note"));
 

@@ -30,7 +30,7 @@ final class AcknowledgedFindingsTest {
         @Override
         public void configure() {
             for (String id : List.of("auditNotes", "paid-orders", "returns", "my.route")) {
-                from("master:inbox:file:{{inbox}}/" + id + "?moveFailed=bad&preMove=busy")
+                from("master:inbox:file:{{inbox}}/" + id + "?noop=true&preMove=busy")
                         .routeId(id)
                         .log("works");
             }
@@ -44,11 +44,11 @@ final class AcknowledgedFindingsTest {
                   redlock:
                     acknowledged:
                       auditNotes:
-                        - move-failed
+                        - files-remembered-in-memory
                         - PRE-MOVE
-                      paid-orders: move-failed, pre-move
-                      returns: [move-failed]
-                      "[my.route]": [move-failed, pre-move]
+                      paid-orders: files-remembered-in-memory, pre-move
+                      returns: [files-remembered-in-memory]
+                      "[my.route]": [files-remembered-in-memory, pre-move]
                 """);
 
         try (ConfigurableApplicationContext spring = start(yaml, folder)) {

@@ -66,12 +66,11 @@ final class RouteFindingsTest {
     void reasonsThatCoincideAreFindingsOfTheirOwn() throws Exception {
         start(r -> risky(r, "inbox"));
 
-        assertThat(Findings.of(context)).containsExactly("inbox:move-failed", "inbox:pre-move");
+        assertThat(Findings.of(context)).containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move");
         RouteFinding last = admin.findings().get(1);
         assertThat(last.harm())
-                .isEqualTo("Route 'inbox' can lose messages: a good exchange fails if its leadership has ended, and its"
-                        + " consumer does not find the file again.");
-        assertThat(last.cure()).startsWith("Remove preMove, and ").endsWith(".");
+                .startsWith("Route 'inbox' takes its files with preMove. ").endsWith(".");
+        assertThat(last.cure()).startsWith("Remove preMove").endsWith(".");
     }
 
     @Test
@@ -88,10 +87,10 @@ final class RouteFindingsTest {
         assertThat(admin.overview().get("findings")).isEqualTo(json.get("findings"));
         assertThat(json.toJson())
                 .containsSubsequence(
-                        "\"findings\":[{\"id\":\"move-failed\",\"routeId\":\"inbox\"",
+                        "\"findings\":[{\"id\":\"files-remembered-in-memory\",\"routeId\":\"inbox\"",
                         "\"acknowledged\":[{\"id\":\"pre-move\"");
         assertThat((String) console.call(MediaType.TEXT))
-                .containsPattern("Finding: Route 'inbox' .* \\[move-failed]\nAcknowledged: .* \\[pre-move]");
+                .containsPattern("Finding: Route 'inbox' .* \\[files-remembered-in-memory]\nAcknowledged: .* \\[pre-move]");
     }
 
     @ParameterizedTest
@@ -132,7 +131,7 @@ final class RouteFindingsTest {
 
         context.addService(service);
         context.start();
-        assertThat(Findings.of(context)).containsExactly("inbox:move-failed", "inbox:pre-move");
+        assertThat(Findings.of(context)).containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move");
     }
 
     @Test
@@ -157,7 +156,7 @@ final class RouteFindingsTest {
 
         start(r -> risky(r, "inbox"));
 
-        assertThat(Findings.of(context)).containsExactly("inbox:move-failed", "inbox:pre-move", "inbox:unchecked");
+        assertThat(Findings.of(context)).containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move", "inbox:unchecked");
     }
 
     @Test
@@ -178,13 +177,13 @@ final class RouteFindingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "inbox | inbox | pre-move | move-failed",
-                "inbox | inbox | ' Move-Failed , ,PRE-MOVE ' | ''",
-                "inbox | inbox[0] | move-failed | pre-move",
-                "inbox | inbox | '' | move-failed pre-move",
-                "inbox | inbox | premove | move-failed pre-move",
-                "inbox | other | pre-move | move-failed pre-move",
-                "in:pre-move | in-pre-move | move-failed | pre-move"
+                "inbox | inbox | pre-move | files-remembered-in-memory",
+                "inbox | inbox | ' Files-Remembered-In-Memory , ,PRE-MOVE ' | ''",
+                "inbox | inbox[0] | files-remembered-in-memory | pre-move",
+                "inbox | inbox | '' | files-remembered-in-memory pre-move",
+                "inbox | inbox | premove | files-remembered-in-memory pre-move",
+                "inbox | other | pre-move | files-remembered-in-memory pre-move",
+                "in:pre-move | in-pre-move | files-remembered-in-memory | pre-move"
             })
     void aPropertyAcknowledgesTheFindingsThatItNames(String route, String key, String ids, String open)
             throws Exception {
@@ -199,20 +198,20 @@ final class RouteFindingsTest {
 
     @Test
     void aTemplateCoversItsPartitionsOnly() throws Exception {
-        acknowledge("tenant", "move-failed");
+        acknowledge("tenant", "files-remembered-in-memory");
         acknowledge("tenant-a", "pre-move");
         service.setPartitions(Map.of("tenant", "a,b"));
 
         start(r -> {
             r.routeTemplate("tenant")
                     .templateParameter("partition")
-                    .from("master:{{partition}}:file:" + inbox + "/{{partition}}?moveFailed=bad&preMove=busy")
+                    .from("master:{{partition}}:file:" + inbox + "/{{partition}}?noop=true&preMove=busy")
                     .stop();
             risky(r, "tenant-list");
         });
 
         assertThat(Findings.of(context))
-                .containsExactly("tenant-b:pre-move", "tenant-list:move-failed", "tenant-list:pre-move");
+                .containsExactly("tenant-b:pre-move", "tenant-list:files-remembered-in-memory", "tenant-list:pre-move");
     }
 
     @Test
@@ -233,7 +232,7 @@ final class RouteFindingsTest {
         });
         main.start();
         try {
-            assertThat(Findings.of(main.getCamelContext())).containsExactly("auditNotes:move-failed");
+            assertThat(Findings.of(main.getCamelContext())).containsExactly("auditNotes:files-remembered-in-memory");
         } finally {
             main.stop();
         }
@@ -242,12 +241,12 @@ final class RouteFindingsTest {
     @Test
     void aCureThatAdvisesAHandlerWarnsOfASplitWithStopOnException() throws Exception {
         start(r -> {
-            risky(r, "inbox");
+            r.from("master:n:kafka:a?groupId=b").stop();
             r.from("seda:orders").to("redlock:orders").log("locked");
         });
 
         assertThat(new RedlockAdmin(context, null, "a test").findings())
-                .filteredOn(found -> found.id().matches("move-failed|queue-in-memory"))
+                .filteredOn(found -> found.id().matches("kafka-skips-record|queue-in-memory"))
                 .hasSize(2)
                 .allSatisfy(found -> assertThat(found.cure()).contains("stopOnException", "drops the remaining parts"));
     }
@@ -264,10 +263,10 @@ final class RouteFindingsTest {
         });
 
         assertThat(Findings.of(context))
-                .containsExactly("inbox:move-failed", "inbox:pre-move", "later:queue-in-memory");
+                .containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move", "later:queue-in-memory");
         await().until(() -> context.getRouteController().getRouteStatus("plain").isStarted());
         context.removeRoute("later");
-        assertThat(Findings.of(context)).containsExactly("inbox:move-failed", "inbox:pre-move");
+        assertThat(Findings.of(context)).containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move");
     }
 
     /** The manual warns of this. */
@@ -283,7 +282,7 @@ final class RouteFindingsTest {
     }
 
     private void risky(RouteBuilder r, String id) {
-        r.from("master:n:file:" + inbox.resolve(id.replace(':', '-')) + "?moveFailed=bad&preMove=busy")
+        r.from("master:n:file:" + inbox.resolve(id.replace(':', '-')) + "?noop=true&preMove=busy")
                 .routeId(id)
                 .stop();
     }

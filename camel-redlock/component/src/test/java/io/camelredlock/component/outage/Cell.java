@@ -28,6 +28,7 @@ record Cell(Event event, Inlet inlet, Feature feature, boolean isSlow) {
                                 .flatMap(feature ->
                                         Stream.of(false, true).map(slow -> new Cell(event, inlet, feature, slow)))))
                 .filter(cell -> !(cell.isLed() && cell.inlet == Inlet.SEDA_WAY_ROUND)) // its way round is a broker
+                .filter(cell -> !(cell.feature == Feature.REPOSITORY && cell.inlet == Inlet.PRE_MOVE)) // refused
                 .toList();
     }
 
@@ -35,7 +36,8 @@ record Cell(Event event, Inlet inlet, Feature feature, boolean isSlow) {
         return feature == Feature.MASTER || feature == Feature.LEADERSHIP_POLICY;
     }
 
-    boolean isWarned() {
+    /** Whether the source forgets a failed item, and no handler stores it. */
+    boolean forgets() {
         return !inlet.advice.isEmpty();
     }
 

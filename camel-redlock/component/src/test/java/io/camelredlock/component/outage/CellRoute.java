@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.outage;
 
+import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.model.CircuitBreakerDefinition;
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockLeadershipPolicy;
@@ -11,7 +13,7 @@ import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.TryDefinition;
 
-/** The route of one cell on one member. The ways round are those that the warnings name. */
+/** The route of one cell on one member. */
 final class CellRoute extends RouteBuilder {
 
     private final Cell cell;
@@ -33,13 +35,21 @@ final class CellRoute extends RouteBuilder {
         if (cell.feature() == Cell.Feature.LEADERSHIP_POLICY) {
             route.routePolicy(new RedlockLeadershipPolicy());
         }
-        if (cell.inlet() != Inlet.CATCH && cell.inlet() != Inlet.CATCH_WAY_ROUND) {
-            addWork(route);
-            return;
+        switch (cell.inlet()) {
+            case CATCH, CATCH_BUT_OURS -> addCatch(route.doTry());
+            case FALLBACK -> {
+                CircuitBreakerDefinition breaker = route.circuitBreaker();
+                addWork(breaker);
+                breaker.onFallback().process(referee::setAside);
+            }
+            case STRATEGY -> addWork(route.split(constant("part"), AggregationStrategies.useOriginal(false)));
+            default -> addWork(route);
         }
-        TryDefinition block = route.doTry();
+    }
+
+    private void addCatch(TryDefinition block) {
         addWork(block);
-        if (cell.inlet() == Inlet.CATCH_WAY_ROUND) {
+        if (cell.inlet() == Inlet.CATCH_BUT_OURS) {
             block.doCatch(RedlockException.class, LeadershipLostException.class).rollback();
         }
         block.doCatch(Exception.class).process(referee::setAside);
@@ -59,15 +69,14 @@ final class CellRoute extends RouteBuilder {
 
     private void addHandlers() {
         switch (cell.inlet()) {
-            case FILE_WAY_ROUND, SQL_WAY_ROUND ->
-                onException(Referee.BadInput.class).handled(true).process(referee::setAside);
+            case HANDLED -> onException(Exception.class).handled(true).process(referee::setAside);
             case SEDA_WAY_ROUND ->
                 onException(RedlockException.class)
                         .handled(true)
                         .process(failed -> Sources.enqueue(getContext(), name, Sources.itemOf(failed)));
-            case DEAD_LETTERS, DEAD_LETTERS_WAY_ROUND -> {
+            case DEAD_LETTERS, DEAD_LETTERS_BUT_OURS -> {
                 errorHandler(deadLetterChannel("direct:dead-" + name));
-                if (cell.inlet() == Inlet.DEAD_LETTERS_WAY_ROUND) {
+                if (cell.inlet() == Inlet.DEAD_LETTERS_BUT_OURS) {
                     onException(RedlockException.class, LeadershipLostException.class)
                             .handled(false)
                             .log("It comes again");

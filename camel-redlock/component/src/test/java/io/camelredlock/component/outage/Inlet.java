@@ -6,12 +6,10 @@ import io.camelredlock.component.fixture.KafkaBroker;
 /** A consumer with its options and error handlers. */
 enum Inlet {
     FILE("file", "", ""),
-    MOVE_FAILED("file", "&moveFailed=.failed", "Remove moveFailed"),
-    FILE_WAY_ROUND("file", "", ""),
+    MOVE_FAILED("file", "&moveFailed=.failed", ""),
+    PRE_MOVE("file", "&preMove=.busy", ""),
     SQL("sql", "", ""),
-    ON_CONSUME_FAILED(
-            "sql", "&onConsumeFailed=update NAME set state = 'failed' where id = :#id", "Remove onConsumeFailed"),
-    SQL_WAY_ROUND("sql", "", ""),
+    ON_CONSUME_FAILED("sql", "&onConsumeFailed=update NAME set state = 'failed' where id = :#id", ""),
     JMS("jms", "", "Set transacted=true"),
     JMS_TRANSACTED("jms", "?transacted=true", ""),
     KAFKA("kafka", "", "Set breakOnFirstError=true"),
@@ -19,15 +17,18 @@ enum Inlet {
     KAFKA_COMMITTING("kafka", "&breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF, ""),
     SEDA("seda", "", "jms: with transacted=true"),
     SEDA_WAY_ROUND("seda", "", ""),
-    DEAD_LETTERS("jms", "?transacted=true", ".handled(false)"),
-    DEAD_LETTERS_WAY_ROUND("jms", "?transacted=true", ""),
-    CATCH("file", "", ".rollback()"),
-    CATCH_WAY_ROUND("file", "", "");
+    DEAD_LETTERS("jms", "?transacted=true", ""),
+    DEAD_LETTERS_BUT_OURS("jms", "?transacted=true", ""),
+    HANDLED("sql", "", ""),
+    CATCH("file", "", ""),
+    CATCH_BUT_OURS("file", "", ""),
+    FALLBACK("file", "", ""),
+    STRATEGY("file", "", "");
 
     final String kind;
     final String options;
 
-    /** What the start must advise; empty if no item may come to harm. */
+    /** What the start must advise a source that forgets. Empty for all others, where no item may come to harm. */
     final String advice;
 
     Inlet(String kind, String options, String advice) {
@@ -36,8 +37,8 @@ enum Inlet {
         this.advice = advice;
     }
 
-    /** A way round must still set bad input aside, as the option did that it replaces. */
+    /** Whether the route has a handler for every exception. It must get the bad item, and no other. */
     boolean getsBadInput() {
-        return name().endsWith("WAY_ROUND") && this != SEDA_WAY_ROUND;
+        return name().matches("DEAD_LETTERS.*|HANDLED|CATCH.*|FALLBACK");
     }
 }

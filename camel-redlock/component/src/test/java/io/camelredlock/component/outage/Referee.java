@@ -147,13 +147,13 @@ final class Referee {
     }
 
     /**
-     * A route of which the start has warned may lose only the items in flight: those that had a lease, or that a
+     * A source that forgets may lose only the items in flight: those that had a lease, or that a
      * leader's consumer had just taken. The leadership policy refuses the latter before any step sees them.
      */
     private List<Integer> missing() {
         List<Integer> missing = new ArrayList<>(unprocessed());
         missing.removeAll(missing.stream()
-                .filter(item -> cell.isWarned() && item < FIRST_LATE && (cell.isLed() || leased.contains(item)))
+                .filter(item -> cell.forgets() && item < FIRST_LATE && (cell.isLed() || leased.contains(item)))
                 .limit(cell.losesQueue() ? FIRST_LATE : IN_FLIGHT)
                 .toList());
         return missing;
@@ -183,7 +183,7 @@ final class Referee {
                 .as("%s: good items that were never processed", cell.name())
                 .isEmpty();
         judgeRepeats();
-        if (cell.isWarned()) {
+        if (cell.forgets()) {
             assertThat(warnings).as(cell.name()).isNotEmpty().allMatch(line -> line.contains(cell.inlet().advice));
         } else {
             // No event of the matrix pauses a consumer, so this warning excuses nothing.
@@ -196,7 +196,7 @@ final class Referee {
                     .isEqualTo(cell.inlet().getsBadInput() ? Set.of(BAD) : Set.of());
         }
         // A former leader finishes an item that its source would not deliver again.
-        if (!(cell.isLed() && cell.isWarned())) {
+        if (!(cell.isLed() && cell.forgets())) {
             assertThat(withoutLease)
                     .as("%s: steps that began without a lease", cell.name())
                     .isEmpty();

@@ -12,15 +12,28 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
     enum Source {
         FOLDER,
         FOLDER_WITH_POLICY,
+        PARKING_FOLDER,
+        POLLED_FOLDER,
         TABLE,
+        PARKING_TABLE,
         QUEUE,
         KAFKA,
         LOCKED_FOLDER,
+        LOCKED_PARKING_FOLDER,
+
+        /** The route has no lease. Its slow step asks for a lock in Java, and finds Redis away. */
+        FOLDER_WITH_JAVA_LOCK,
         LOCKED_TABLE,
+        LOCKED_PARKING_TABLE,
         TICK;
 
         boolean isLed() {
-            return this != LOCKED_FOLDER && this != LOCKED_TABLE && this != TICK;
+            return !name().contains("LOCK") && this != TICK;
+        }
+
+        /** Whether the source moves or marks a failed item. */
+        boolean parks() {
+            return name().contains("PARKING") || this == POLLED_FOLDER;
         }
 
         boolean isFolder() {
@@ -33,15 +46,16 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
         }
     }
 
-    /**
-     * The route's handler for bad input. The last three take every failure, and follow the advice of their findings.
-     */
+    /** The route's handler for bad input. All but the first two take every failure. */
     enum Handler {
         NONE,
         OF_GUIDE,
         HANDLED,
         CONTINUED,
-        DEAD_LETTERS;
+        DEAD_LETTERS,
+
+        /** A dead letter channel, and clauses that name our exceptions and pass them on. */
+        DEAD_LETTERS_BUT_OURS;
 
         boolean takesAll() {
             return this != NONE && this != OF_GUIDE;
@@ -99,9 +113,10 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
      */
     boolean keepsFinishedItem() {
         boolean isUnsure = shape.failsIfItEndsLate()
-                || (handler == Handler.DEAD_LETTERS && shape.name().startsWith("RECIPIENT"));
+                || (handler.name().startsWith("DEAD_LETTERS") && shape.name().startsWith("RECIPIENT"));
         return source.isFolder()
                 && source.isLed()
+                && source != Source.POLLED_FOLDER
                 && holdsLastStep
                 && hold == Hold.DEAF
                 && handler != Handler.NONE

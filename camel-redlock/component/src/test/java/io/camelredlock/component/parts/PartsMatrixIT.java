@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * An item that a lost lease cuts short fails as a whole, and none of its good parts counts as bad input.
+ * An item that an outage cuts short comes again once and as a whole, and none of its good parts counts as bad input.
  * {@code -Dredlock.long=true} runs all cells of the folders, and {@code -Dparts.only=REGEX} those that match.
  */
 @Isolated("keeps hundreds of threads busy")
@@ -47,16 +47,16 @@ class PartsMatrixIT {
     List<DynamicTest> aFolderLosesNoPart() throws Exception {
         return play(
                 1,
-                Samples.LONG ? Integer.MAX_VALUE : 20,
+                Samples.LONG ? Integer.MAX_VALUE : 10,
                 Cell.Source.FOLDER,
                 Cell.Source.FOLDER_WITH_POLICY,
-                Cell.Source.LOCKED_FOLDER);
+Cell.Source.PARKING_FOLDER, Cell.Source.POLLED_FOLDER, Cell.Source.LOCKED_FOLDER, Cell.Source.LOCKED_PARKING_FOLDER, Cell.Source.FOLDER_WITH_JAVA_LOCK);
     }
 
     @TestFactory
     @Tag("lengthy")
     List<DynamicTest> aTableOrATickLosesNoPart() throws Exception {
-        return play(3, Samples.LONG ? 220 : 40, Cell.Source.TABLE, Cell.Source.LOCKED_TABLE, Cell.Source.TICK);
+        return play(3, Samples.LONG ? 220 : 24, Cell.Source.TABLE, Cell.Source.PARKING_TABLE, Cell.Source.LOCKED_TABLE, Cell.Source.LOCKED_PARKING_TABLE, Cell.Source.TICK);
     }
 
     @TestFactory

@@ -5,6 +5,10 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.core.Redlock;
+import java.util.function.Supplier;
+import java.time.Duration;
+import java.util.Collections;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.core.Lease;
@@ -34,16 +38,19 @@ final class Referee implements Processor {
     static final class BadInput extends Exception {}
 
     final Cell cell;
+    private final Supplier<Redlock> engine;
 
     private final CompletableFuture<?> mayGoOn = new CompletableFuture<>();
     private final AtomicBoolean hasHeld = new AtomicBoolean();
-    private final Set<Integer> stored = new ConcurrentSkipListSet<>();
+    private final List<Integer> stored = new CopyOnWriteArrayList<>();
     private final List<Class<?>> setAside = new CopyOnWriteArrayList<>();
     private final AtomicInteger deliveries = new AtomicInteger();
     private final AtomicInteger endings = new AtomicInteger();
     private volatile @Nullable Lease firstLock;
 
-    Referee(Cell cell) {
+    /** {@code engine} is what the application's Java code locks with. */
+    Referee(Cell cell, Supplier<Redlock> engine) {
+        this.engine = engine;
         this.cell = cell;
     }
 
@@ -125,6 +132,10 @@ final class Referee implements Processor {
             }
             case DEAF, UNTIL_NEXT_TERM -> mayGoOn.join();
         }
+        if (cell.source() == Cell.Source.FOLDER_WITH_JAVA_LOCK) {
+            Redlock redlock = engine.get();
+            redlock.acquire(redlock.request(cell.name()).timeout(Duration.ofSeconds(1))).ifPresent(Lease::close);
+        }
     }
 
     boolean isHeld() {
@@ -132,7 +143,7 @@ final class Referee implements Processor {
     }
 
     boolean hasLostLock() {
-        return !Objects.requireNonNull(firstLock).isValid();
+        return cell.source() == Cell.Source.FOLDER_WITH_JAVA_LOCK ? !engine.get().hasQuorum() : !Objects.requireNonNull(firstLock).isValid();
     }
 
     void letGo() {
@@ -152,6 +163,15 @@ final class Referee implements Processor {
         assertThat(setAside.contains(BadInput.class))
                 .as("the bad part is set aside")
                 .isEqualTo(cell.hasBadPart());
+        judgeRepeats();
+    }
+
+    /** One outage costs one more delivery. */
+    private void judgeRepeats() {
+        // The second branch of a fail-over repeats a part within one delivery.
+        int most = cell.shape() == Shape.FAILOVER ? 3 : 2;
+        assertThat(stored).as("the repeats of each part").allMatch(part -> Collections.frequency(stored, part) <= most);
+        assertThat(deliveries).as("the deliveries").hasValueBetween(1, 2);
         if (cell.keepsFinishedItem()) {
             assertThat(deliveries).as("the deliveries of a finished item").hasValue(1);
         }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.camelredlock.core.Redlock;
+import java.util.concurrent.CompletableFuture;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
@@ -28,13 +30,14 @@ final class Round {
     }
 
     private final Sources sources;
+    private final CompletableFuture<Redlock> engine = new CompletableFuture<>();
     private final List<Referee> referees;
     private final Map<Cell, String> standstills = new HashMap<>();
     private List<String> findings = List.of();
 
     Round(List<Cell> cells, Sources sources) {
         this.sources = sources;
-        this.referees = cells.stream().map(Referee::new).toList();
+        this.referees = cells.stream().map(cell -> new Referee(cell, engine::join)).toList();
     }
 
     /** Returns the verdict on each cell. */
@@ -46,6 +49,8 @@ final class Round {
                 member.route(new CellRoute(referee, sources.create(referee.cell)));
             }
             findings = Findings.of(member.start().context);
+            engine.complete(member.service.redlock());
+            sources.fill();
             playOutage(nodes, member);
         }
         return referees.stream().map(referee -> dynamicTest(referee.cell.name(), () -> judge(referee)));
@@ -94,9 +99,9 @@ final class Round {
 
     private void judge(Referee referee) {
         Cell cell = referee.cell;
-        // The one allowed finding is about a bad part, which those cells do not get.
+        // These findings are about a crash, and about a bad part that those cells do not get. They excuse nothing.
         assertThat(findings)
-                .filteredOn(finding -> !finding.endsWith(":split-drops-parts"))
+                .filteredOn(finding -> !finding.matches(".*:(split-drops-parts|pre-move|poll-pre-move)"))
                 .noneMatch(finding -> finding.startsWith(cell.name() + ":"));
         assertThat(standstills.get(cell)).isNull();
         assertThatCode(referee::judge).as(cell.name()).doesNotThrowAnyException();

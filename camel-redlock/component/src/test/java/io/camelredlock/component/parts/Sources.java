@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.parts;
 
+import java.util.ArrayList;
+import java.util.stream.Stream;
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.KafkaBroker;
@@ -26,10 +28,13 @@ final class Sources implements AutoCloseable {
     /** A tick counts as failed if a handler has taken its bad part. No member repeats it then. */
     private static final Set<String> ENDED = Set.of("succeeded", "failed");
 
+    private static final String PARKING = "&preMove=busy&moveFailed=failed";
+
     private final Path folder;
     private final JmsBroker jms;
     private final JdbcConnectionPool database = JdbcConnectionPool.create("jdbc:h2:mem:" + UUID.randomUUID(), "", "");
     private final JdbcTemplate tables = new JdbcTemplate(database);
+    private final List<Path> hidden = new ArrayList<>();
     private @Nullable KafkaBroker kafka;
 
     Sources(Path folder, JmsBroker jms) {
@@ -48,13 +53,14 @@ final class Sources implements AutoCloseable {
     String create(Cell cell) throws Exception {
         String name = cell.name();
         return switch (cell.source()) {
-            case FOLDER, FOLDER_WITH_POLICY, LOCKED_FOLDER -> {
-                Files.writeString(Files.createDirectory(folder.resolve(name)).resolve("item"), Referee.ITEM);
-                yield "file:" + folder.resolve(name) + "?move=done";
+            case FOLDER, FOLDER_WITH_POLICY, PARKING_FOLDER, POLLED_FOLDER, LOCKED_FOLDER, LOCKED_PARKING_FOLDER, FOLDER_WITH_JAVA_LOCK -> {
+                hidden.add(Files.writeString(Files.createDirectory(folder.resolve(name)).resolve(".item"), Referee.ITEM));
+                yield "file:" + folder.resolve(name) + "?move=done" + (cell.source().parks() ? PARKING : "");
             }
-            case TABLE, LOCKED_TABLE -> {
+            case TABLE, PARKING_TABLE, LOCKED_TABLE, LOCKED_PARKING_TABLE -> {
                 tables.execute("create table " + name + " as select false as done");
-                yield "sql:select * from " + name + " where not done?onConsume=update " + name + " set done = true";
+                String mark = "update " + name + " set done = true";
+                yield "sql:select * from " + name + " where not done?onConsume=" + mark + (cell.source().parks() ? "&onConsumeFailed=" + mark : "");
             }
             case QUEUE -> {
                 try (JMSContext sender = jms.component().getConnectionFactory().createContext()) {
@@ -72,12 +78,19 @@ final class Sources implements AutoCloseable {
         };
     }
 
+    /** Shows the files to their consumers. Java code must have its engine by then. */
+    void fill() throws IOException {
+        for (Path file : hidden) {
+            Files.move(file, file.resolveSibling("item"));
+        }
+        hidden.clear();
+    }
+
     boolean isDone(Cell cell, CamelContext member) throws Exception {
         String name = cell.name();
         return switch (cell.source()) {
-            case FOLDER, FOLDER_WITH_POLICY, LOCKED_FOLDER ->
-                Files.notExists(folder.resolve(name).resolve("item"));
-            case TABLE, LOCKED_TABLE ->
+            case FOLDER, FOLDER_WITH_POLICY, PARKING_FOLDER, POLLED_FOLDER, LOCKED_FOLDER, LOCKED_PARKING_FOLDER, FOLDER_WITH_JAVA_LOCK -> hasLeft(folder.resolve(name));
+            case TABLE, PARKING_TABLE, LOCKED_TABLE, LOCKED_PARKING_TABLE ->
                 Boolean.TRUE.equals(tables.queryForObject("select done from " + name, Boolean.class));
             case QUEUE -> jms.messageCount(name) == 0;
             case KAFKA -> kafka().committed(name) == 1;
@@ -86,6 +99,11 @@ final class Sources implements AutoCloseable {
                         .map(Map.class::cast)
                         .anyMatch(job -> name.equals(job.get("name")) && ENDED.contains(job.get("outcome")));
         };
+    }
+
+    /** Camel resolves both folders against that of preMove. */
+    private static boolean hasLeft(Path inbox) {
+        return Stream.of("done", "busy/done", "busy/failed").anyMatch(to -> Files.exists(inbox.resolve(to + "/item")));
     }
 
     private static List<?> jobsOf(CamelContext member) {
@@ -98,7 +116,7 @@ final class Sources implements AutoCloseable {
     }
 
     Path archiveOf(Cell cell) {
-        return folder.resolve(cell.name()).resolve("done/item");
+        return folder.resolve(cell.name()).resolve(cell.source().parks() ? "busy/done/item" : "done/item");
     }
 
     private synchronized KafkaBroker kafka() throws IOException {

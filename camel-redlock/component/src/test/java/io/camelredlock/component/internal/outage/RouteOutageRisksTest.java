@@ -29,7 +29,7 @@ final class RouteOutageRisksTest extends WithoutRedis {
     private final JmsComponent jms = new JmsBroker().transacted();
 
     @ParameterizedTest
-    @CsvSource({"TO, true", "ENRICH, true", "KAMELET, true", "WIRE_TAP, false", "FALLBACK, false"})
+    @CsvSource({"TO, true", "ENRICH, true", "KAMELET, true", "WIRE_TAP, false", "FALLBACK, true"})
     void aStopReturnsTheItemOnlyIfTheConsumerLearnsOfTheFailure(Call call, boolean returns) throws Exception {
         RouteOutageRisks outlook = outlookOf(r -> {
             call.addTo(r.from("jms:in").autoStartup(false), r, "lock");
@@ -68,30 +68,6 @@ final class RouteOutageRisksTest extends WithoutRedis {
                 outlookOf(r -> r.from("jms:in").autoStartup(false).transacted().to("redlock:a"));
 
         assertThat(outlook.costsOfWaiting(Duration.ofMinutes(1))).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"direct:held, 1", "direct:released, 0", "direct:tapped, 0", "direct:block, 0"})
-    void aDoCatchTakesTheItemOnlyUnderALease(String before, int warnings) throws Exception {
-        RedlockPolicy policy = new RedlockPolicy();
-        policy.setResource("a");
-        RouteOutageRisks outlook = outlookOf(r -> {
-            r.from("jms:in")
-                    .autoStartup(false)
-                    .to(before)
-                    .doTry()
-                    .log("tried")
-                    .doCatch(Exception.class)
-                    .log("caught");
-            r.from("direct:held").to("redlock:a");
-            r.from("direct:released").to("redlock:a").to("redlock:a?operation=release");
-            r.from("direct:tapped").wireTap("direct:held");
-            r.from("direct:block").policy(policy).log("locked");
-        });
-
-        assertThat(outlook.warnings())
-                .hasSize(warnings)
-                .allMatch(warning -> warning.harm().contains("doCatch"));
     }
 
     @ParameterizedTest

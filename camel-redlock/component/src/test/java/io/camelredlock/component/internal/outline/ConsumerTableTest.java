@@ -30,7 +30,7 @@ class ConsumerTableTest {
 
     /** The URI, its traits, the seconds until a second delivery, and a part of the warning. */
     private static final String CASES = """
-            seda:a | CAN_WAIT IN_MEMORY PULLS_BACKLOG ||
+            seda:a | CAN_WAIT IN_MEMORY ||
             disruptor:a | CAN_WAIT IN_MEMORY ||
             jms:a | CAN_WAIT ONE_MESSAGE_PER_TRANSACTION || transacted=true
             jms:a?transacted=true | CAN_WAIT REDELIVERS ONE_MESSAGE_PER_TRANSACTION SHARES_SESSION ||
@@ -51,12 +51,12 @@ class ConsumerTableTest {
             kafka:a?breakOnFirstError=true&batching=true&allowManualCommit=true&kafkaManualCommitFactory=b | CAN_WAIT || commits the failed batch
             kafka:a?breakOnFirstError=true&groupId=b&batching=true&autoCommitEnable=false | CAN_WAIT REDELIVERS | 300 |
             file:a | CAN_WAIT REDELIVERS ||
-            file:a?sortBy=b | CAN_WAIT REDELIVERS SORTS ||
             file:a?readLock=idempotent-changed | CAN_WAIT REDELIVERS ||
             file:a?readLock=idempotent-changed&readLockRemoveOnRollback=false | CAN_WAIT || counts the file as done
             file:a?readLockRemoveOnRollback=false | CAN_WAIT REDELIVERS ||
-            file:a?preMove=b | CAN_WAIT || Remove preMove
-            sql:a?onConsumeFailed=b | CAN_WAIT || Remove onConsumeFailed
+            file:a?preMove=b | CAN_WAIT REDELIVERS PARKS_FILES ||
+            file:a?moveFailed=b | CAN_WAIT REDELIVERS PARKS_FILES ||
+            sql:a?onConsumeFailed=b | CAN_WAIT REDELIVERS PARKS_ROWS ||
             sql:a?onConsumeFailed=b&transacted=true | CAN_WAIT REDELIVERS ||
             jpa:a | CAN_WAIT REDELIVERS ||
             mybatis:a | CAN_WAIT ||
@@ -78,11 +78,11 @@ class ConsumerTableTest {
             spring-rabbitmq:a | CAN_WAIT || Set retry
             spring-rabbitmq:a?retry=requeue | CAN_WAIT ||
             spring-rabbitmq:a?retry=requeue&asyncConsumer=true | CAN_WAIT || acknowledges
-            azure-servicebus:a?maxAutoLockRenewDuration=300000 | CAN_WAIT RECEIVES_COPIES RENEWS_ON_ITS_THREAD | 300 |
-            azure-servicebus:a?maxAutoLockRenewDuration=0 | CAN_WAIT RECEIVES_COPIES RENEWS_ON_ITS_THREAD ||
-            azure-servicebus:a?processorClient=b | CAN_WAIT RECEIVES_COPIES RENEWS_ON_ITS_THREAD ||
+            azure-servicebus:a?maxAutoLockRenewDuration=300000 | CAN_WAIT RECEIVES_COPIES | 300 |
+            azure-servicebus:a?maxAutoLockRenewDuration=0 | CAN_WAIT RECEIVES_COPIES ||
+            azure-servicebus:a?processorClient=b | CAN_WAIT RECEIVES_COPIES ||
             azure-servicebus:a?serviceBusReceiveMode=RECEIVE_AND_DELETE | CAN_WAIT || PEEK_LOCK
-            azure-servicebus:a?enableDeadLettering=true | CAN_WAIT RECEIVES_COPIES RENEWS_ON_ITS_THREAD || Remove enableDeadLettering
+            azure-servicebus:a?enableDeadLettering=true | CAN_WAIT RECEIVES_COPIES || Remove enableDeadLettering
             google-pubsub:a:b | CAN_WAIT ||
             google-pubsub:a:b?synchronousPull=true | CAN_WAIT RECEIVES_COPIES ||
             google-pubsub:a:b?maxAckExtensionPeriod=600 | CAN_WAIT RECEIVES_COPIES | 600 |
@@ -102,12 +102,8 @@ class ConsumerTableTest {
     @CsvSource(delimiter = '|', textBlock = CASES)
     void aRowReadsTheOptionsOfItsConsumer(String uri, String traits, @Nullable Long seconds, @Nullable String warning)
             throws Exception {
-        Map<String, Object> given = URISupport.parseQuery(StringHelper.after(uri, "?", ""));
-        ConsumerRow row = new ConsumerRow(uri, "4.18.0", name -> given.getOrDefault(name, defaultOf(uri, name)));
+        ConsumerProfile profile = profileOf(uri);
 
-        Objects.requireNonNull(ConsumerTable.ROWS.get(kindOf(uri))).accept(row);
-
-        ConsumerProfile profile = row.profile();
         assertThat(profile.traits().stream().map(Enum::name).collect(Collectors.joining(" ")))
                 .isEqualTo(traits);
         assertThat(profile.deadline()
@@ -116,6 +112,32 @@ class ConsumerTableTest {
                 .isEqualTo(seconds);
         assertThat(profile.losses().stream().map(Risk::toString).findFirst().orElse("no loss"))
                 .contains(Objects.requireNonNullElse(warning, "no loss"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            file:a?moveFailed=b | CERTAIN
+            sql:a?onConsumeFailed=b | CERTAIN
+            jms:a?transacted=true | CERTAIN
+            kafka:a?breakOnFirstError=true&groupId=b&autoCommitEnable=false | CERTAIN
+            kafka:a?breakOnFirstError=true&groupId=b | POSSIBLE
+            spring-rabbitmq:a?retry=requeue | POSSIBLE
+            google-pubsub:a:b | POSSIBLE
+            seda:a | NEVER
+            jms:a | NEVER
+            kafka:a | NEVER
+            spring-rabbitmq:a | NEVER
+            quartz:a | NO_ITEM
+            """)
+    void eachSourceHasOneClass(String uri, Redelivery expected) throws Exception {
+        assertThat(profileOf(uri).redelivery()).isEqualTo(expected);
+    }
+
+    private static ConsumerProfile profileOf(String uri) throws Exception {
+        Map<String, Object> given = URISupport.parseQuery(StringHelper.after(uri, "?", ""));
+        ConsumerRow row = new ConsumerRow(uri, "4.18.0", name -> given.getOrDefault(name, defaultOf(uri, name)));
+        Objects.requireNonNull(ConsumerTable.ROWS.get(kindOf(uri))).accept(row);
+        return row.profile();
     }
 
     @ParameterizedTest
