@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestRoutes;
-import io.camelredlock.core.RedlockException;
 import java.io.IOException;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,11 +26,25 @@ final class HandlersOfLinesIT extends LineImport {
             if (isNarrow) {
                 r.onException(NumberFormatException.class).handled(true).process(this::setAside);
             } else {
-    private void takeAllButOurs(RouteBuilder r) {
-        r.onException(RedlockException.class, LeadershipLostException.class)
-                .handled(false)
-                .log("It comes again");
-        r.onException(Exception.class).handled(true).process(this::setAside);
+                r.onException(Exception.class).handled(true).process(this::setAside);
+            }
+            String folder = folderWith(20);
+            RouteDefinition route =
+                    switch (source) {
+                        case "timer" -> r.from("master:orders:timer:fetch").pollEnrich(folder);
+                        case "job" ->
+                            r.from("timer:fetch")
+                                    .to("redlock:fetch?operation=oncePerTick")
+                                    .poll(folder, 500);
+                        default -> r.from("master:orders:" + folder);
+                    };
+            addWork(route.routeId("work").process(this::watchEnd).split(r.body().tokenize("\n")));
+        });
+
+        playOutage(source.equals("job") ? this::hasLostLock : this::hasLostTerm, this::hasEnded);
+
+        assertThat(Findings.of(a.context)).isEmpty();
+        assertThatOnlyTheBadLineIsSetAside();
     }
 
     @ParameterizedTest

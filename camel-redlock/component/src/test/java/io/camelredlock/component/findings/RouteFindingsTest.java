@@ -69,7 +69,8 @@ final class RouteFindingsTest {
         assertThat(Findings.of(context)).containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move");
         RouteFinding last = admin.findings().get(1);
         assertThat(last.harm())
-                .startsWith("Route 'inbox' takes its files with preMove. ").endsWith(".");
+                .startsWith("Route 'inbox' takes its files with preMove. ")
+                .endsWith(".");
         assertThat(last.cure()).startsWith("Remove preMove").endsWith(".");
     }
 
@@ -90,7 +91,8 @@ final class RouteFindingsTest {
                         "\"findings\":[{\"id\":\"files-remembered-in-memory\",\"routeId\":\"inbox\"",
                         "\"acknowledged\":[{\"id\":\"pre-move\"");
         assertThat((String) console.call(MediaType.TEXT))
-                .containsPattern("Finding: Route 'inbox' .* \\[files-remembered-in-memory]\nAcknowledged: .* \\[pre-move]");
+                .containsPattern(
+                        "Finding: Route 'inbox' .* \\[files-remembered-in-memory]\nAcknowledged: .* \\[pre-move]");
     }
 
     @ParameterizedTest
@@ -156,7 +158,8 @@ final class RouteFindingsTest {
 
         start(r -> risky(r, "inbox"));
 
-        assertThat(Findings.of(context)).containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move", "inbox:unchecked");
+        assertThat(Findings.of(context))
+                .containsExactly("inbox:files-remembered-in-memory", "inbox:pre-move", "inbox:unchecked");
     }
 
     @Test

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.outage;
 
-import org.apache.camel.builder.AggregationStrategies;
-import org.apache.camel.model.CircuitBreakerDefinition;
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.core.RedlockException;
+import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.model.CircuitBreakerDefinition;
 import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.model.TryDefinition;

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.camel.Exchange;
 import org.apache.camel.model.RouteDefinition;
@@ -29,6 +30,8 @@ abstract class OneItem {
 
     /** A step may wait for this. The end of the test completes it, so that no such step holds up the stop. */
     final CompletableFuture<?> mayGoOn = new CompletableFuture<>();
+
+    private final AtomicBoolean hasLostLock = new AtomicBoolean();
 
     @TempDir
     Path inbox;
@@ -55,6 +58,19 @@ abstract class OneItem {
     void loseLock(Exchange exchange) {
         redis.get(0).flush();
         Referee.awaitLoss(exchange);
+    }
+
+    /** Takes the lock "a" away from the first exchange that comes here. */
+    void loseLockOnce(Exchange exchange) {
+        if (!hasLostLock.getAndSet(true)) {
+            redis.get(0).command("DEL", "redlock:a");
+            Referee.awaitLoss(exchange);
+        }
+    }
+
+    List<String> entriesAtSuccess() {
+        await().until(() -> journal.has("ended well"));
+        return journal.entries();
     }
 
     List<String> entriesAtEnd() {

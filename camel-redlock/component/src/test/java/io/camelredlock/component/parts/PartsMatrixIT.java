@@ -50,13 +50,24 @@ class PartsMatrixIT {
                 Samples.LONG ? Integer.MAX_VALUE : 10,
                 Cell.Source.FOLDER,
                 Cell.Source.FOLDER_WITH_POLICY,
-Cell.Source.PARKING_FOLDER, Cell.Source.POLLED_FOLDER, Cell.Source.LOCKED_FOLDER, Cell.Source.LOCKED_PARKING_FOLDER, Cell.Source.FOLDER_WITH_JAVA_LOCK);
+                Cell.Source.PARKING_FOLDER,
+                Cell.Source.POLLED_FOLDER,
+                Cell.Source.LOCKED_FOLDER,
+                Cell.Source.LOCKED_PARKING_FOLDER,
+                Cell.Source.FOLDER_WITH_JAVA_LOCK);
     }
 
     @TestFactory
     @Tag("lengthy")
     List<DynamicTest> aTableOrATickLosesNoPart() throws Exception {
-        return play(3, Samples.LONG ? 220 : 24, Cell.Source.TABLE, Cell.Source.PARKING_TABLE, Cell.Source.LOCKED_TABLE, Cell.Source.LOCKED_PARKING_TABLE, Cell.Source.TICK);
+        return play(
+                3,
+                Samples.LONG ? 220 : 24,
+                Cell.Source.TABLE,
+                Cell.Source.PARKING_TABLE,
+                Cell.Source.LOCKED_TABLE,
+                Cell.Source.LOCKED_PARKING_TABLE,
+                Cell.Source.TICK);
     }
 
     @TestFactory

@@ -5,22 +5,20 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.core.Redlock;
-import java.util.function.Supplier;
-import java.time.Duration;
-import java.util.Collections;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.support.SynchronizationAdapter;
@@ -134,7 +132,8 @@ final class Referee implements Processor {
         }
         if (cell.source() == Cell.Source.FOLDER_WITH_JAVA_LOCK) {
             Redlock redlock = engine.get();
-            redlock.acquire(redlock.request(cell.name()).timeout(Duration.ofSeconds(1))).ifPresent(Lease::close);
+            redlock.acquire(redlock.request(cell.name()).timeout(Duration.ofSeconds(1)))
+                    .ifPresent(Lease::close);
         }
     }
 
@@ -143,7 +142,9 @@ final class Referee implements Processor {
     }
 
     boolean hasLostLock() {
-        return cell.source() == Cell.Source.FOLDER_WITH_JAVA_LOCK ? !engine.get().hasQuorum() : !Objects.requireNonNull(firstLock).isValid();
+        return cell.source() == Cell.Source.FOLDER_WITH_JAVA_LOCK
+                ? !engine.get().hasQuorum()
+                : !Objects.requireNonNull(firstLock).isValid();
     }
 
     void letGo() {

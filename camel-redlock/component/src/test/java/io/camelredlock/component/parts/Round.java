@@ -6,17 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
-import io.camelredlock.core.Redlock;
-import java.util.concurrent.CompletableFuture;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
@@ -37,7 +37,8 @@ final class Round {
 
     Round(List<Cell> cells, Sources sources) {
         this.sources = sources;
-        this.referees = cells.stream().map(cell -> new Referee(cell, engine::join)).toList();
+        this.referees =
+                cells.stream().map(cell -> new Referee(cell, engine::join)).toList();
     }
 
     /** Returns the verdict on each cell. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.parts;
 
-import java.util.ArrayList;
-import java.util.stream.Stream;
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.KafkaBroker;
@@ -10,11 +8,13 @@ import jakarta.jms.JMSContext;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
 import org.h2.jdbcx.JdbcConnectionPool;
@@ -53,14 +53,23 @@ final class Sources implements AutoCloseable {
     String create(Cell cell) throws Exception {
         String name = cell.name();
         return switch (cell.source()) {
-            case FOLDER, FOLDER_WITH_POLICY, PARKING_FOLDER, POLLED_FOLDER, LOCKED_FOLDER, LOCKED_PARKING_FOLDER, FOLDER_WITH_JAVA_LOCK -> {
-                hidden.add(Files.writeString(Files.createDirectory(folder.resolve(name)).resolve(".item"), Referee.ITEM));
-                yield "file:" + folder.resolve(name) + "?move=done" + (cell.source().parks() ? PARKING : "");
+            case FOLDER,
+                    FOLDER_WITH_POLICY,
+                    PARKING_FOLDER,
+                    POLLED_FOLDER,
+                    LOCKED_FOLDER,
+                    LOCKED_PARKING_FOLDER,
+                    FOLDER_WITH_JAVA_LOCK -> {
+                hidden.add(Files.writeString(
+                        Files.createDirectory(folder.resolve(name)).resolve(".item"), Referee.ITEM));
+                yield "file:" + folder.resolve(name) + "?move=done"
+                        + (cell.source().parks() ? PARKING : "");
             }
             case TABLE, PARKING_TABLE, LOCKED_TABLE, LOCKED_PARKING_TABLE -> {
                 tables.execute("create table " + name + " as select false as done");
                 String mark = "update " + name + " set done = true";
-                yield "sql:select * from " + name + " where not done?onConsume=" + mark + (cell.source().parks() ? "&onConsumeFailed=" + mark : "");
+                yield "sql:select * from " + name + " where not done?onConsume=" + mark
+                        + (cell.source().parks() ? "&onConsumeFailed=" + mark : "");
             }
             case QUEUE -> {
                 try (JMSContext sender = jms.component().getConnectionFactory().createContext()) {
@@ -89,7 +98,13 @@ final class Sources implements AutoCloseable {
     boolean isDone(Cell cell, CamelContext member) throws Exception {
         String name = cell.name();
         return switch (cell.source()) {
-            case FOLDER, FOLDER_WITH_POLICY, PARKING_FOLDER, POLLED_FOLDER, LOCKED_FOLDER, LOCKED_PARKING_FOLDER, FOLDER_WITH_JAVA_LOCK -> hasLeft(folder.resolve(name));
+            case FOLDER,
+                    FOLDER_WITH_POLICY,
+                    PARKING_FOLDER,
+                    POLLED_FOLDER,
+                    LOCKED_FOLDER,
+                    LOCKED_PARKING_FOLDER,
+                    FOLDER_WITH_JAVA_LOCK -> hasLeft(folder.resolve(name));
             case TABLE, PARKING_TABLE, LOCKED_TABLE, LOCKED_PARKING_TABLE ->
                 Boolean.TRUE.equals(tables.queryForObject("select done from " + name, Boolean.class));
             case QUEUE -> jms.messageCount(name) == 0;

@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.Call;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.WithoutRedis;
