@@ -157,7 +157,8 @@ public final class CallingRoutes extends RouteBuilder {
     }
 
     private String poller(String namespace, String inbox) {
-        String files = "file:" + folder + "/" + inbox + "?autoCreate=false&delay=3600000";
+        String files =
+                "file:" + folder + "/" + inbox + "?autoCreate=false&delay=3600000&preMove=busy"; // gets a finding
         return hasPolicies() ? files : "master:" + namespace + ":" + files;
     }
 }

@@ -62,7 +62,7 @@ public final class StartingMember {
     private static void readOverview(CamelContext context) {
         String findings = String.valueOf(
                 new RedlockAdmin(context, null, "a benchmark").overview().get("findings"));
-        if (findings.contains("unchecked") || !findings.contains("dead-letter-takes-item")) {
+        if (findings.contains("unchecked") || !findings.contains("pre-move")) {
             throw new IllegalStateException("the routes have not been checked: " + findings);
         }
     }

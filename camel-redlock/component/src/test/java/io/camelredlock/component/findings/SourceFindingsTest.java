@@ -340,7 +340,7 @@ final class SourceFindingsTest extends RoutesAtRest {
                 .orElseThrow();
 
         findingsOf(r -> {
-            led(r, "folder", "file:" + folder + "?moveFailed=bad&delete=true");
+            led(r, "folder", "file:" + folder + "?readLock=idempotent&readLockRemoveOnRollback=false&delete=true");
             led(r, "kafka", "kafka:a?groupId=b");
         });
 
@@ -375,13 +375,42 @@ final class SourceFindingsTest extends RoutesAtRest {
                             .routeId("job")
                             .to("redlock:prices?operation=oncePerTick")
                             .pollEnrich()
-                            .simple(file + "?fileName=${body}&moveFailed=bad");
+                            .simple(file + "?fileName=${body}&preMove=busy");
 
                     r.from("direct:fetch").poll("{{prices}}");
                     r.from("timer:c").to("direct:fetch");
                     led(r, "reference", "timer:d").pollEnrich(file + "?noop=true");
                 }))
-                .containsExactly("caller:poll-move-failed", "caller:poll-pre-move", "job:poll-move-failed");
+                .containsExactly("caller:poll-pre-move", "job:poll-pre-move");
+    }
+
+    @Test
+    void aLeaseMovesIntoAQueueWithACatchAll() throws Exception {
+        String folder = "file:target/queued?autoCreate=false&fileName=";
+
+        assertThat(findingsOf(r -> {
+                    r.from(folder + 1).routeId("dead").to("redlock:a").to("seda:dead");
+                    r.from(folder + 2).routeId("catches").to("redlock:a").to("seda:catches");
+
+                    r.from(folder + 3).to("redlock:a").to("seda:narrow");
+                    r.from(folder + 4).to("redlock:a").to("seda:dead?waitForTaskToComplete=Always");
+                    r.from(folder + 5).to("seda:dead");
+                    r.from("timer:a").to("redlock:a").to("seda:dead");
+                    r.from("seda:dead")
+                            .errorHandler(r.deadLetterChannel("log:dead"))
+                            .log("works");
+                    r.from("seda:catches")
+                            .doTry()
+                            .log("works")
+                            .doCatch(Exception.class)
+                            .log("failed");
+                    r.from("seda:narrow")
+                            .doTry()
+                            .log("works")
+                            .doCatch(NumberFormatException.class)
+                            .log("failed");
+                }))
+                .containsExactly("catches:handler-behind-queue", "dead:handler-behind-queue");
     }
 
     @Test
