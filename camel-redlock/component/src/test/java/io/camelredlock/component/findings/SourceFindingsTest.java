@@ -8,8 +8,8 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.KafkaBroker;
-import io.camelredlock.component.internal.outline.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.outline.ConsumerTable;
+import io.camelredlock.component.internal.outline.Redelivery;
 import io.camelredlock.manual.Mqtt3Subscriber;
 import io.camelredlock.manual.Mqtt5Subscriber;
 import io.camelredlock.testkit.LeaderChangeDrill;
@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
-import java.util.Set;
 import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.Producer;
@@ -290,10 +289,9 @@ final class SourceFindingsTest extends RoutesAtRest {
                         "overridden:early-acknowledgement",
                         "plain:early-acknowledgement");
         assertThat(List.of("client", "subclass", "plain"))
-                .as("the traits, which these findings must not change")
                 .map(id -> ConsumerTable.profileOf(member.context.getRoute(id).getEndpoint())
-                        .traits())
-                .containsOnly(Set.of(Trait.CAN_WAIT, Trait.ONE_MESSAGE_PER_TRANSACTION));
+                        .redelivery())
+                .containsExactly(Redelivery.CERTAIN, Redelivery.CERTAIN, Redelivery.NEVER);
     }
 
     @Test
@@ -340,7 +338,12 @@ final class SourceFindingsTest extends RoutesAtRest {
                 .orElseThrow();
 
         findingsOf(r -> {
-            led(r, "folder", "file:" + folder + "?readLock=idempotent&readLockRemoveOnRollback=false&delete=true");
+            r.bindToRegistry("memory", new MemoryIdempotentRepository());
+            led(
+                    r,
+                    "folder",
+                    "file:" + folder
+                            + "?readLock=idempotent&readLockRemoveOnRollback=false&idempotentRepository=#memory");
             led(r, "kafka", "kafka:a?groupId=b");
         });
 
