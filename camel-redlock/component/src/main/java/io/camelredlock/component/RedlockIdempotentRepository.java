@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import org.apache.camel.spi.Configurer;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.outline.FeatureMarkers;
 import io.camelredlock.component.internal.repository.RepositoryBinding;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
         label = "bean",
         description = "Processes each message or file once in a cluster, with leases and marks on Redis (Redlock)",
         annotations = {"interfaceName=org.apache.camel.spi.IdempotentRepository"})
+@Configurer(extended = true, generateConfigurer = false) // pom.xml generates it
 public class RedlockIdempotentRepository extends ServiceSupport
         implements IdempotentRepository, CamelContextAware, FeatureMarkers.Keys {
 

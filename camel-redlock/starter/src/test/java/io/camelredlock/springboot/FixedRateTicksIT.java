@@ -109,10 +109,15 @@ final class FixedRateTicksIT {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void oneMemberRunsEachInterval(CapturedOutput log) {
-        start(Frequent.class, "catch-up=6");
-        start(Frequent.class, "catch-up=1M");
+    void refusesACatchUpThatWasMeantToBeLonger() {
+        assertThatThrownBy(() -> start(Frequent.class, "catch-up=6")).hasStackTraceContaining("catchUp: '6' has no unit");
+        assertThatThrownBy(() -> start(Frequent.class, "catch-up=1M")).hasStackTraceContaining("catchUp: '1M' could mean");
+    }
+
+    @Test
+    void oneMemberRunsEachInterval() {
+        start(Frequent.class, "catch-up=6ms");
+        start(Frequent.class, "catch-up=1m");
         int alone = runs.finishedBefore.size();
 
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> runs.finishedBefore.size() >= alone + 6);
@@ -121,9 +126,6 @@ final class FixedRateTicksIT {
                 .doesNotHaveDuplicates()
                 .isSorted()
                 .allMatch(tick -> tick == -1 || tick % 300 == 0);
-        assertThat(log.getAll())
-                .contains("job frequent: catchUp=6 has no unit, so it means 6 ms")
-                .contains("job frequent: catchUp=1M means 1 min, not months");
     }
 
     @Test

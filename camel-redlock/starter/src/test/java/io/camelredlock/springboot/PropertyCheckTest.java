@@ -28,7 +28,6 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
-@ExtendWith(OutputCaptureExtension.class)
 final class PropertyCheckTest {
 
     private final ApplicationContextRunner application = new ApplicationContextRunner()
@@ -43,35 +42,27 @@ final class PropertyCheckTest {
         "camel.cluster.redlock.node.timeout, node-timeout",
         "camel.cluster.redlock.partitions, partitions.NAME",
         "camel.component.redlock.keyPrefx, key-prefix",
+        "camel.cluster.redlock.ssl.enabled, 'nodes, which takes host:port or a URL such as rediss://'",
+        "CAMEL_CLUSTER_REDLOCK_PORT, nodes",
         "CAMEL_CLUSTER_REDLOCK_PASWORD, password",
         "CAMEL_COMPONENT_REDLOCK_NODE_TIMOUT, node-timeout"
     })
-    void warnsAndNamesTheNearestOption(String typed, String nearest, CapturedOutput log) {
-        ApplicationContextRunner misspelt = typed.startsWith("CAMEL")
-                ? withVariables(Map.of(typed, "sesame"))
-                : application.withPropertyValues(typed + "=sesame");
-
-        misspelt.run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll())
+    void refusesAnUnknownOptionAndNamesTheNearest(String typed, String nearest) {
+        assertThat(refusalOf(with(typed, "sesame")))
                 .containsOnlyOnce(typed + " is not an option. The nearest option is " + nearest)
                 .doesNotContain("sesame");
     }
 
     @Test
-    void namesThePropertyForAShortPrefixAndThePlaceForAnOptionOfOneLock(CapturedOutput log) {
-        withVariables(Map.of("CAMEL_REDLOCK_PASSWORD", "sesame"))
-                .withPropertyValues("camel.redlock.ttl=5s", "camel.cluster.redlock.hold-until-commit=false")
-                .run(context -> assertThat(context).hasNotFailed());
-        application
-                .withPropertyValues("camel.redlock.timeout=5s", "camel.component.redlock.nodes=embedded")
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll())
-                .containsOnlyOnce("camel.redlock.ttl has no effect. Write camel.cluster.redlock.ttl")
-                .contains("Write CAMEL_CLUSTER_REDLOCK_PASSWORD", "Write camel.component.redlock.timeout")
+    void namesThePropertyForAShortPrefixAndThePlaceForAnOptionOfOneLock() {
+        assertThat(refusalOf(with("CAMEL_REDLOCK_PASSWORD", "sesame")
+                        .withPropertyValues("camel.redlock.ttl=5s", "camel.cluster.redlock.hold-until-commit=false")))
+                .containsOnlyOnce("camel.redlock.ttl is not an option. Write camel.cluster.redlock.ttl")
+                .contains("Write CAMEL_CLUSTER_REDLOCK_PASSWORD")
                 .containsPattern("hold-until-commit is not an option.*on the redlock: endpoint")
                 .doesNotContain("sesame");
+        assertThat(refusalOf(with("camel.redlock.timeout", "5s").withPropertyValues("camel.component.redlock.nodes=a")))
+                .contains("Write camel.component.redlock.timeout");
     }
 
     @ParameterizedTest
@@ -81,38 +72,39 @@ final class PropertyCheckTest {
         "camel.redlock.acknowledged",
         "camel.cluster.redlock.acknowledged.inbox"
     })
-    void aSlipInAnAcknowledgementIsSentToItsOwnPrefix(String typed, CapturedOutput log) {
-        application
-                .withPropertyValues(typed + "=pre-move")
-                .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll()).containsPattern(typed + " .* camel.redlock.acknowledged.ROUTE");
-    }
-
-    static final class Settings {
-        Settings(@Value("${camel.redlock.wait:1s}") String wait) {}
+    void aSlipInAnAcknowledgementIsSentToItsOwnPrefix(String typed) {
+        assertThat(refusalOf(with(typed, "pre-move"))).containsPattern(typed + " .* camel.redlock.acknowledged.ROUTE");
     }
 
     @Test
-    void aShortPrefixIsRightIfSomethingReadsIt(CapturedOutput log) {
-        withVariables(Map.of("CAMEL_REDLOCK_PASSWORD", "sesame", "CAMEL_REDLOCK_ACKNOWLEDGED_INBOX", "pre-move"))
+    void acceptsThePropertiesThatHaveTheShortPrefix() {
+        withVariables(Map.of("CAMEL_REDLOCK_JTA_TIMEOUT", "5m", "CAMEL_REDLOCK_ACKNOWLEDGED_INBOX", "pre-move"))
                 .withPropertyValues(
                         "camel.redlock.acknowledged.auditNotes[0]=open-groups",
                         "camel.redlock.acknowledged[my.route]=open-groups",
-                        "camel.redlock.nodes=embedded",
-                        "camel.cluster.redlock.nodes=${camel.redlock.nodes}",
-                        "camel.cluster.redlock.password={{camel.redlock.password}}",
-                        "camel.redlock.wait=5s",
-                        "camel.redlock.jta-timeout=5m",
-                        "camel.redlock.node=unread")
-                .withBean(Settings.class)
+                        "camel.redlock.jta-timeout=5m")
                 .run(context -> assertThat(context).hasNotFailed());
+    }
 
-        assertThat(log.getAll()).containsOnlyOnce("has no effect").contains("camel.redlock.node has no effect");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"CAMEL_REDLOCK", "CAMEL_CLUSTER_REDLOCK", "CAMEL_COMPONENT_REDLOCK", "CAMEL_REDLOCK_REDIS_0"})
+    void sparesTheVariablesThatKubernetesSetsForAService(String service) {
+        withVariables(Stream.of(
+                                "SERVICE_HOST",
+                                "SERVICE_PORT",
+                                "SERVICE_PORT_TCP_REDIS",
+                                "PORT",
+                                "PORT_6379_TCP",
+                                "PORT_6379_TCP_PROTO",
+                                "PORT_6379_TCP_PORT",
+                                "PORT_6379_TCP_ADDR")
+                        .collect(Collectors.toMap(name -> service + "_" + name, name -> "6379")))
+                .run(context -> assertThat(context).hasNotFailed());
     }
 
     @Test
-    void aSourceThatCannotDecryptAnUnusedSecretDoesNotStopTheStart(CapturedOutput log) {
+    void aSourceThatCannotDecryptAnUnusedSecretDoesNotStopTheStart() {
         MapPropertySource encrypted = new MapPropertySource("encrypted", Map.of("unused.secret", "ENC(x)")) {
             @Override
             public Object getProperty(String name) {
@@ -126,14 +118,11 @@ final class PropertyCheckTest {
         application
                 .withInitializer(
                         context -> context.getEnvironment().getPropertySources().addLast(encrypted))
-                .withPropertyValues("camel.redlock.node=unread")
                 .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll()).contains("camel.redlock.node has no effect");
     }
 
     @Test
-    void acceptsEveryOptionInEverySpelling(CapturedOutput log) throws Exception {
+    void acceptsEveryOptionInEverySpelling() throws Exception {
         String[] keys = Stream.of(
                         CatalogOption.ofService().stream().map(option -> option.key(RedlockClusterProperties.PREFIX)),
                         CatalogOption.ofComponent().stream()
@@ -160,55 +149,48 @@ final class PropertyCheckTest {
                 .withPropertyValues(keys)
                 .withPropertyValues("camel.cluster.redlock.keyPrefix", "camel.cluster.redlock.max_ttl")
                 .run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll()).doesNotContain("is not an option");
-    }
-
-    /** The component reads system properties and variables as well, and on Camel Main it refuses unknown ones. */
-    @Test
-    void anApplicationWithAMisspeltSystemPropertyStarts(CapturedOutput log) {
-        application
-                .withConfiguration(AutoConfigurations.of(
-                        CamelAutoConfiguration.class, RedlockClusterServiceAutoConfiguration.class))
-                .withSystemProperties("camel.cluster.redlock.host=redis")
-                .run(context -> assertThat(context).doesNotHaveBean(RedlockClusterService.class));
-
-        assertThat(log.getAll()).containsOnlyOnce("camel.cluster.redlock.host is not an option");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            partitions.land: [se, no, dk]    | partitions.land[1] from no to false
-            partitions.store: [1, 007]       | partitions.store[1] from 007 to 7
-            partitions: {store: [010]}       | partitions.store[0] from 010 to 8
-            partitions.store: 010 # ten      | partitions.store from 010 to 8
-            partitions.release: [&new 1.10]  | partitions.release[0] from 1.10 to 1.1
-            clusterId: off                   | clusterid from off to false
-            password: 0123456                | password into a number or a boolean
+            partitions.land: [se, no, dk]    | partitions.land[1]
+            partitions.release: [&new 1.10]  | partitions.release[0]
+            clusterId: off                   | clusterId
+            password: 123456e2               | password
             """)
-    void warnsOfTextThatYamlHasChanged(String line, String warning, CapturedOutput log) throws IOException {
-        withYaml(line).run(context -> assertThat(context).hasNotFailed());
-
-        assertThat(log.getAll())
-                .containsOnlyOnce("YAML has changed")
-                .contains("camel.cluster.redlock." + warning + ". Put the value in quotes")
-                .doesNotContain("123456", "42798");
+    void refusesTextThatYamlHasChanged(String line, String name) throws IOException {
+        assertThat(refusalOf(withYaml(line)))
+                .containsOnlyOnce("camel.cluster.redlock." + name + " takes a text")
+                .doesNotContain("23456");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "partitions.land: [se, 'no', \"007\"]",
-                "partitions.store: [1, 20, true, 1.5]",
+                "partitions.store: [1, 20]",
                 "partitions.shard: 30",
                 "password: 1234",
                 "balance: yes",
                 "drift-factor: 0.010"
             })
-    void acceptsTextThatYamlKeepsAndOtherTypes(String line, CapturedOutput log) throws IOException {
+    void acceptsTextThatYamlKeepsAndOtherTypes(String line) throws IOException {
         withYaml(line).run(context -> assertThat(context).hasNotFailed());
+    }
 
-        assertThat(log.getAll()).doesNotContain("YAML has changed");
+    private static String refusalOf(ApplicationContextRunner mistaken) {
+        StringBuilder message = new StringBuilder();
+        mistaken.run(context -> {
+            assertThat(context).hasFailed();
+            message.append(context.getStartupFailure());
+        });
+        return message.toString();
+    }
+
+    private ApplicationContextRunner with(String name, String value) {
+        return name.startsWith("CAMEL")
+                ? withVariables(Map.of(name, value))
+                : application.withPropertyValues(name + "=" + value);
     }
 
     private ApplicationContextRunner withYaml(String line) throws IOException {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.ApplicationContextInitializer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
@@ -98,11 +101,28 @@ final class SpringOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ttl, soon", "database, one", "takeover, safe", "useGlobalSslContextParameters, perhaps"})
+    @CsvSource({"ttl, soon", "database, one", "takeover, safe", "useGlobalSslContextParameters, perhaps", "enabled, perhaps", "addressLag, 10", "ttl, 1M"})
     void namesAnUnreadableOption(String option, String value) {
         application(SERVICE)
                 .withPropertyValues(SERVICE + "." + option + "=" + value)
-                .run(beans -> assertThat(beans).getFailure().hasMessageContainingAll(option, value));
+                .run(beans -> assertThat(beans).getFailure().hasStackTraceContaining(option).hasStackTraceContaining(value));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no, false", "OFF, false", "0, false", "'false ', false", "yes, true", "on, true", "1, true"})
+    void readsEnabledAsSpringReadsABoolean(String text, boolean isEnabled) {
+        application(SERVICE)
+                .withInitializer(setting(SERVICE + ".enabled", text))
+                .run(beans -> assertThat(beans.containsBean("redlockClusterService")).isEqualTo(isEnabled));
+        application(COMPONENT)
+                .withInitializer(setting(COMPONENT + ".enabled", text))
+                .run(beans -> assertThat(read(beans, COMPONENT, "nodes") != null).isEqualTo(isEnabled));
+    }
+
+    /** Keeps the blanks, which {@code withPropertyValues} would trim. */
+    private static ApplicationContextInitializer<ConfigurableApplicationContext> setting(String name, String text) {
+        return context ->
+                context.getEnvironment().getPropertySources().addFirst(new MapPropertySource(name, Map.of(name, text)));
     }
 
     @Test

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
+import io.camelredlock.component.internal.options.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockConfiguration;
-import io.camelredlock.component.RedlockConfigurationConfigurer;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.core.RedlockOptions;
@@ -35,7 +35,7 @@ final class StatedDefaultsTest {
         String ofAnnotation = (String) WithLock.class.getMethod("maxHold").getDefaultValue();
         try (var camel = new DefaultCamelContext()) {
             List<Duration> defaults = List.of(
-                    new RedlockConfigurationConfigurer().duration("maxHold", ofAnnotation),
+                    Durations.parse("maxHold", ofAnnotation),
                     Duration.ofMillis(new RedlockPolicy().getMaxHold()),
                     Duration.ofMillis(camel.getEndpoint("redlock:a", RedlockEndpoint.class)
                             .getMaxHold()));

@@ -69,7 +69,7 @@ final class OptionsTest {
             } else if (option.getString("type").equals("boolean")) {
                 values.put(name, String.valueOf(!option.getBoolean("defaultValue")));
             } else if (!option.getString("type").equals("object")) {
-                values.put(name, option.getString("type").equals("number") ? "0.02" : "70" + values.size());
+                values.put(name, option.getString("type").equals("number") ? "0.02" : "700" + values.size());
             }
         });
         assertThat(values).containsKeys("nodes", "ttl", "addressLag", "sentinelPassword", "takeover", "driftFactor");

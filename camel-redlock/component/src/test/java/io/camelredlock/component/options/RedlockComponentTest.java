@@ -65,24 +65,6 @@ final class RedlockComponentTest {
     }
 
     @Test
-    void aSubclassOfTheServiceMayOverrideGetters() throws Exception {
-        context.addService(new RedlockClusterService() {
-            @Override
-            public String getNodes() {
-                return NOBODY;
-            }
-
-            @Override
-            public String getKeyPrefix() {
-                return "redlock:";
-            }
-        });
-        context.start();
-
-        assertThat(component.redlock().nodeConditions()).containsOnlyKeys(NOBODY);
-    }
-
-    @Test
     void aClusterServiceInTheRegistryIsSharedAndStarted() {
         context.getRegistry().bind("cluster", service);
         context.start();

@@ -176,8 +176,8 @@ final class RepositoryRulesIT {
         ",1,1,0,name is not set",
         "a:b,1,1,0,no colon",
         "a,0,1,0,retention",
-        "a,1,0,0,maxHold",
-        "a,1,1,-1,timeout"
+        "a,60000,0,0,maxHold",
+        "a,60000,1,-1,timeout"
     })
     void refusesAnInvalidOptionByName(String name, long retention, long maxHold, long timeout, String reason) {
         member.once.setName(name);

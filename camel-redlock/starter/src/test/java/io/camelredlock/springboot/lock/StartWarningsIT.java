@@ -62,11 +62,6 @@ final class StartWarningsIT {
         @WithLock("shop-#{#shop}-#cake.id")
         void half(long shop, Object cake) {}
 
-        @WithLock(value = "export", timeout = "5", ttl = "5000", maxHold = "${shop.hold}")
-        void units() {}
-
-        @WithLock(value = "export", maxHold = "1M")
-        void month() {}
 
         @WithLock(
                 value = {"#{'cake:' + #id}", "cake-#{#id}", "cake#2", "channel-#idle", "{cakes}:#{#id}"},
@@ -149,7 +144,7 @@ final class StartWarningsIT {
 
     @BeforeAll
     void startAndStop(CapturedOutput log) {
-        try (Shop shop = new Shop(nodes, List.of(Beans.class, Callbacks.class, Till.class), "shop.hold=600")) {
+        try (Shop shop = new Shop(nodes, List.of(Beans.class, Callbacks.class, Till.class))) {
             warnings = log.getAll()
                     .lines()
                     .filter(line -> line.contains("@WithLock on"))
@@ -169,10 +164,6 @@ final class StartWarningsIT {
             bare   | "cake-#id"               | Write "cake-#{#id}"
             braces | "cake:{#p0}"             | Write "cake:#{#p0}"
             half   | "shop-#{#shop}-#cake.id" | Write "shop-#{#shop}-#{#cake.id}"
-            units  | timeout = "5"            | means 5 ms. Write the unit that you mean, such as "5s"
-            units  | ttl = "5000"             | means 5000 ms
-            units  | maxHold = "600"          | means 600 ms
-            month  | maxHold = "1M"           | not months
             """)
     void aDoubtfulTextIsQuotedOnceWithItsCure(String method, String quote, String cure) {
         assertThat(warnings)

@@ -17,8 +17,11 @@ public final class OptionValues {
         return type.isPrimitive() || type.isEnum() || isDuration(type);
     }
 
-    /** Parses every type but a duration. */
+    /** Parses the text of an option whose type {@link #canParse} accepts. */
     public static Object parse(String option, String text, Class<?> type) {
+        if (isDuration(type)) {
+            return Durations.parse(option, text).toMillis();
+        }
         if (type.isEnum()) {
             return constant(option, text, type);
         }
@@ -38,6 +41,7 @@ public final class OptionValues {
         return text.strip().replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
     }
 
+    /** Accepts the words that Spring accepts. */
     public static boolean flag(String option, String text) {
         return switch (text.strip().toLowerCase(Locale.ROOT)) {
             case "true", "yes", "on", "1" -> true;

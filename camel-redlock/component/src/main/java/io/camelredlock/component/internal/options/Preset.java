@@ -38,7 +38,7 @@ public enum Preset {
         if (given.getPreset() == null) {
             return given;
         }
-        RedlockConfiguration filled = BeanOptions.CONFIGURATION.configurationOf(given);
+        RedlockConfiguration filled = given.copy();
         if (given.getTakeover() == null) {
             filled.setTakeover(Takeover.ROLL_CALL);
         }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedEngineOptionCheck {
 
-    private static final BeanOptions OPTIONS = BeanOptions.CONFIGURATION;
+    private static final BeanConfigurer OPTIONS = new BeanConfigurer.OfConfiguration();
 
     private SharedEngineOptionCheck() {}
 
@@ -55,7 +55,7 @@ public final class SharedEngineOptionCheck {
      * their options, so a message may show the lists.
      */
     private static RedlockConfiguration normalized(RedlockConfiguration given, RedlockConfiguration service) {
-        RedlockConfiguration copy = OPTIONS.configurationOf(given);
+        RedlockConfiguration copy = given.copy();
         copy.setNodes(normalized(given.getNodes(), copy, service));
         copy.setPreviousNodes(normalized(given.getPreviousNodes(), copy, service));
         return copy;

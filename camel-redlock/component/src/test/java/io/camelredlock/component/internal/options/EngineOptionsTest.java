@@ -50,7 +50,7 @@ final class EngineOptionsTest {
 
     private EngineOptions options() {
         service.setCamelContext(context);
-        return EngineOptions.of(() -> new BeanOptions(RedlockClusterService.class).configurationOf(service), service);
+        return EngineOptions.of(service::getConfiguration, service);
     }
 
     static Stream<Arguments> badInput() {

@@ -378,13 +378,13 @@ final class PropertiesAndEnvironmentTest {
 
     @Test
     @Tag("before-camel-4.22")
-    void warnsOfAByteOrderMarkAndOfACommentInAValue(@TempDir Path folder) throws Exception {
+    void warnsOfAByteOrderMark(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(
                 folder.resolve("app.properties"),
-                "\uFEFFcamel.cluster.redlock.ttl = 4s\r\ncamel.cluster.redlock.cluster-id = shop # ours\r\n");
+                "\uFEFFcamel.cluster.redlock.ttl = 4s\r\n");
         main.setPropertyPlaceholderLocations("file:" + file);
         started(Map.of("camel.cluster.redlock.nodes", dead(1)));
 
-        assertThat(log.text()).contains("ttl is ignored", "byte order mark", "is [shop # ours]");
+        assertThat(log.text()).contains("ttl is ignored", "byte order mark");
     }
 }

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.options;
 
+import org.apache.camel.support.PropertyBindingSupport;
+import java.util.HashMap;
+import io.camelredlock.component.RedlockPolicy;
 import static io.camelredlock.component.fixture.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.component.RedlockClusterService;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.camel.CamelContext;
@@ -13,17 +15,11 @@ import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.main.Main;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Isolated("reads the log")
 final class UnknownOptionTest {
-
-    @RegisterExtension
-    final CapturedLog log = new CapturedLog();
 
     @ParameterizedTest
     @CsvSource({
@@ -44,7 +40,7 @@ final class UnknownOptionTest {
         "max-hold, 'max-ttl, but you can set this one for each lock'"
     })
     void namesTheNearestOption(String typed, String nearest) {
-        assertThat(UnknownOption.describe(typed, new BeanOptions(RedlockClusterService.class).names()))
+        assertThat(UnknownOption.describe(typed, new BeanConfigurer.OfService().names()))
                 .startsWith(typed + " is not an option. The nearest option is " + nearest);
     }
 
@@ -56,7 +52,7 @@ final class UnknownOptionTest {
                 "CAMEL_CLUSTER_REDLOCK_RESIGNWHENSTUCK"
             })
     void sendsResignWhenStuckToThePolicy(String typed) {
-        assertThat(UnknownOption.describe(typed, new BeanOptions(RedlockClusterService.class).names()))
+        assertThat(UnknownOption.describe(typed, new BeanConfigurer.OfService().names()))
                 .contains(typed, "RedlockLeadershipPolicy")
                 .doesNotContain("resign-when-idle");
     }
@@ -69,14 +65,11 @@ final class UnknownOptionTest {
                 "CAMEL_CLUSTER_REDLOCK_STOPCONSUMERFIRST"
             })
     void sendsStopConsumerFirstToThePolicy(String typed) {
-        assertThat(UnknownOption.describe(typed, new BeanOptions(RedlockClusterService.class).names()))
+        assertThat(UnknownOption.describe(typed, new BeanConfigurer.OfService().names()))
                 .contains(typed, "Set stopConsumerFirst on the RedlockLeadershipPolicy")
                 .doesNotContain("nearest");
     }
 
-    /**
-     * The release of Camel decides which class refuses the property, so the advice is in the log or in the exception.
-     */
     @ParameterizedTest
     @ValueSource(strings = {"camel.cluster.redlock.", "camel.component.redlock."})
     @Tag("after-camel-4.14")
@@ -85,9 +78,7 @@ final class UnknownOptionTest {
         main.addInitialProperty(prefix + "nodes", dead(1));
         main.addInitialProperty(prefix + "pasword", "x");
         try {
-            assertThatThrownBy(main::start)
-                    .satisfies(refusal -> assertThat(refusal + log.text())
-                            .contains("pasword is not an option. The nearest option is password"));
+            assertThatThrownBy(main::start).hasStackTraceContaining("pasword is not an option. The nearest option is password");
         } finally {
             main.stop();
         }
@@ -101,6 +92,33 @@ final class UnknownOptionTest {
                     .hasMessageContaining("camel.cluster.redlock.url is not an option. The nearest option is nodes")
                     .hasMessageNotContaining("sesame")
                     .hasNoCause();
+        }
+    }
+
+    /** Camel ignores an unknown option of a bean unless the binding is mandatory. */
+    @Test
+    @Tag("camel-contract")
+    void aBeanRefusesAnUnknownOption() throws Exception {
+        try (CamelContext context = new DefaultCamelContext()) {
+            context.start();
+
+            assertThatThrownBy(() -> PropertyBindingSupport.bindProperties(
+                            context, new RedlockPolicy(), new HashMap<>(Map.of("maxHolt", "1h"))))
+                    .hasStackTraceContaining("maxHolt is not an option. The nearest option is max-hold");
+        }
+    }
+
+    @Test
+    void sparesTheVariablesThatKubernetesSetsForAService() throws Exception {
+        Map<String, String> variables = Map.of(
+                "CAMEL_CLUSTER_REDLOCK_NODES", dead(1),
+                "CAMEL_CLUSTER_REDLOCK_SERVICE_HOST", "10.0.0.7",
+                "CAMEL_CLUSTER_REDLOCK_SERVICE_PORT", "6379",
+                "CAMEL_CLUSTER_REDLOCK_PORT", "tcp://10.0.0.7:6379",
+                "CAMEL_CLUSTER_REDLOCK_PORT_6379_TCP_ADDR", "10.0.0.7");
+        try (CamelContext context = new DefaultCamelContext()) {
+            assertThat(new PropertiesAndEnvironment(context, variables, new Properties()).service())
+                    .isPresent();
         }
     }
 }

@@ -37,7 +37,7 @@ record StartFailureAdvice(ListableBeanFactory beans, Environment environment) {
     private String option(String property, String option, String value) {
         String assignment = value.isEmpty() ? "" : "=" + value;
         if (beans.containsBeanDefinition("camelRedlockEngine")) {
-            if (hasNodes(SERVICE) || is(SERVICE + "enabled", "true")) {
+            if (hasNodes(SERVICE) || environment.getProperty(SERVICE + "enabled", Boolean.class, false)) {
                 return SERVICE + property + assignment;
             }
             if (hasNodes(COMPONENT)) {

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.options;
 
+import java.util.HashSet;
+import java.util.Set;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.camelredlock.component.fixture.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +13,6 @@ import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockIdempotentRepository;
-import io.camelredlock.component.RedlockPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,23 +28,18 @@ import org.apache.camel.util.json.Jsoner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Durations that lack a unit or have a misleading one, as properties and URIs give them. */
-@Isolated("captures the log")
-final class DurationUnitWarningsTest {
+final class DurationUnitsTest {
 
     private static final Path CATALOGUE = Path.of("src/generated/resources/META-INF");
     private static final String BEANS = "services/org/apache/camel/bean/";
-
-    @RegisterExtension
-    final CapturedLog log = new CapturedLog();
+    private static final Set<String> NEED_A_UNIT = Set.of("addressLag", "retention", "catchUp", "maxHold");
 
     private final Main main = new Main();
-    private int number = 5_000;
+    private final Set<String> checked = new HashSet<>();
 
     @AfterEach
     void stopMain() {
@@ -49,44 +47,39 @@ final class DurationUnitWarningsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 30, 'has no unit, so it means 30 ms'", "1M, 60000, 'means 1 min, not months'"})
-    void everyLongOptionOfABeanWarnsAndKeepsItsValue(String typed, long millis, String warning) throws Exception {
-        bean("once", RedlockIdempotentRepository.class, typed, "name", "retention", "max-hold", "timeout");
-        bean("lock", RedlockPolicy.class, typed, "minHold");
-        main.start();
+    @CsvSource({"30, has no unit", "1M, could mean minutes or months"})
+    void aDoubtfulRetentionStopsTheStart(String typed, String advice) {
+        main.addInitialProperty("camel.beans.once", "#class:" + RedlockIdempotentRepository.class.getName());
+        main.addInitialProperty("camel.beans.once.retention", typed);
 
-        assertThat(main.lookup("once", RedlockIdempotentRepository.class).getRetention())
-                .isEqualTo(millis);
-        for (String option : new String[] {"retention", "maxHold", "timeout", "minHold"}) {
-            assertThat(log.text()).contains(option + "=" + typed + " " + warning);
-        }
+        assertThatThrownBy(main::start).hasStackTraceContaining("retention: '" + typed + "' " + advice);
     }
 
     /** Walks the catalogue, so it covers each new option too. */
     @Test
     @Tag("camel-contract")
-    void everyDurationOfTheCatalogueWarns() throws Exception {
+    void everyDurationOfTheCatalogueIsChecked() throws Exception {
         main.start();
         CamelContext context = main.getCamelContext();
         JsonObject component = described("io/camelredlock/component/redlock.json");
         Map<String, JsonObject> ofEngine = component.getMap("componentProperties");
-        assertWarnings(component.getMap("properties"), (option, value) -> endpoint("a?" + option + "=" + value));
+        assertChecked(component.getMap("properties"), (option, value) -> endpoint("a?" + option + "=" + value));
         RedlockComponent redlock = new RedlockComponent();
-        assertWarnings(
+        assertChecked(
                 ofEngine,
                 (option, value) ->
                         redlock.getComponentPropertyConfigurer().configure(context, redlock, option, value, true));
-        assertWarnings(ofEngine, binderOf(new RedlockClusterService()));
-        assertWarnings(ofEngine, binderOf(new RedlockConfiguration()));
+        assertChecked(ofEngine, binderOf(new RedlockClusterService()));
+        assertChecked(ofEngine, binderOf(new RedlockConfiguration()));
         for (String bean :
                 Objects.requireNonNull(CATALOGUE.resolve(BEANS).toFile().list())) {
             JsonObject described = described(BEANS + bean).getMap("bean");
             Object target = Class.forName(described.getString("javaType"))
                     .getConstructor()
                     .newInstance();
-            assertWarnings(described.getMap("properties"), binderOf(target));
+            assertChecked(described.getMap("properties"), binderOf(target));
         }
-        assertThat(log.text()).contains("addressLag=", "resignWhenIdle=", "retention=", "catchUp=");
+        assertThat(checked).containsAll(NEED_A_UNIT).contains("resignWhenIdle", "ttl");
     }
 
     private static JsonObject described(String file) throws Exception {
@@ -101,46 +94,50 @@ final class DurationUnitWarningsTest {
                 .bind();
     }
 
-    /**
-     * Gives each duration a number of its own, as text and as a number. A long counts, whatever the catalogue calls it.
-     */
-    private void assertWarnings(Map<String, JsonObject> options, BiConsumer<String, Object> set) {
+    /** Gives each duration as text and as a number. A long counts, whatever the catalogue calls it. */
+    private void assertChecked(Map<String, JsonObject> options, BiConsumer<String, Object> set) {
         options.forEach((option, about) -> {
             if (about.getString("javaType").matches("(?i).*(duration|long)")) {
-                for (Object value : List.of(String.valueOf(++number), ++number)) {
-                    set.accept(option, value);
-                    assertThat(log.text()).containsOnlyOnce(option + "=" + value + " has no unit");
+                checked.add(option);
+                assertThatThrownBy(() -> set.accept(option, "1M")).hasStackTraceContaining(option + ": '1M' could");
+                set.accept(option, "5000");
+                set.accept(option, 5_000);
+            }
+            if (NEED_A_UNIT.contains(option)) {
+                for (Object value : List.of("1", "999", 999)) {
+                    assertThatThrownBy(() -> set.accept(option, value))
+                            .hasStackTraceContaining(option + ": '" + value + "' has no unit");
                 }
             }
         });
     }
 
     @Test
-    void endpointsWarnOnceOfEachValue() throws Exception {
+    void clearValuesAndOtherBareNumbersAreAccepted() throws Exception {
         main.start();
 
-        endpoint("a?period=24&catchUp=1M&maxHold=2&minHold=1");
-        assertThat(endpoint("b?period=24").getPeriod()).isEqualTo(24);
-
-        assertThat(log.text())
-                .containsOnlyOnce("period=24 has no unit")
-                .contains("catchUp=1M means 1 min", "maxHold=2 has no unit", "minHold=1 has no unit");
-    }
-
-    @Test
-    void clearValuesGiveNoWarning() throws Exception {
-        main.start();
-
-        endpoint("a?period=1m&catchUp=0&maxHold=1H30M&minHold=500MS&ttl=5000ms&timeout=-1");
-        endpoint("b?period=PT1M");
-
-        assertThat(log.text()).doesNotContain("DurationUnitWarnings");
+        assertThat(endpoint("a?period=24&catchUp=0&maxHold=1H30M&minHold=500MS"))
+                .returns(24L, RedlockEndpoint::getPeriod)
+                .returns(5_400_000L, RedlockEndpoint::getMaxHold)
+                .returns(500L, RedlockEndpoint::getMinHold);
+        assertThat(endpoint("b?period=PT1M&maxHold=1000&catchUp=999ms"))
+                .returns(60_000L, RedlockEndpoint::getPeriod)
+                .returns(1_000L, RedlockEndpoint::getMaxHold);
     }
 
     /** A setter gets no text, so only the size of the number shows the mistake. */
-    @ParameterizedTest
-    @CsvSource({"9999, 1", "10000, 0"})
-    void aRetentionBelowTheTtlWarnsOnce(long retention, int warnings) throws Exception {
+    @Test
+    void aRetentionBelowTheTtlStopsTheStart() {
+        assertThatThrownBy(() -> startWithRetention(9_999))
+                .hasStackTraceContaining("retention of 'short-memory' is 9999 ms, less than the ttl of 10000 ms");
+    }
+
+    @Test
+    void aRetentionMayEqualTheTtl() {
+        assertThatNoException().isThrownBy(() -> startWithRetention(10_000));
+    }
+
+    private void startWithRetention(long retention) {
         RedlockIdempotentRepository repository = new RedlockIdempotentRepository("short-memory");
         repository.setRetention(retention);
         main.addInitialProperty("camel.component.redlock.nodes", dead(1));
@@ -152,20 +149,6 @@ final class DurationUnitWarningsTest {
             }
         });
         main.start();
-        repository.stop();
-        repository.start();
-
-        assertThat(log.text().lines())
-                .filteredOn(line -> line.contains("The retention of 'short-memory'"))
-                .hasSize(warnings)
-                .allMatch(line -> line.contains("is 9999 ms, less than the ttl of 10000 ms"));
-    }
-
-    private void bean(String name, Class<?> type, String value, String... options) {
-        main.addInitialProperty("camel.beans." + name, "#class:" + type.getName());
-        for (String option : options) {
-            main.addInitialProperty("camel.beans." + name + "." + option, value);
-        }
     }
 
     private RedlockEndpoint endpoint(String rest) {
