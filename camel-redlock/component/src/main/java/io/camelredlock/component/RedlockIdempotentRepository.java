@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import org.apache.camel.spi.Configurer;
 import io.camelredlock.component.internal.monitor.EngineMonitor;
 import io.camelredlock.component.internal.outline.FeatureMarkers;
 import io.camelredlock.component.internal.repository.RepositoryBinding;
@@ -13,6 +12,7 @@ import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;
 import org.apache.camel.Exchange;
+import org.apache.camel.spi.Configurer;
 import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.spi.Metadata;
 import org.apache.camel.support.service.ServiceSupport;

@@ -23,12 +23,9 @@ import org.apache.camel.CamelContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Phased;
 import org.springframework.core.env.Environment;
@@ -110,8 +107,10 @@ final class FixedRateTicksIT {
 
     @Test
     void refusesACatchUpThatWasMeantToBeLonger() {
-        assertThatThrownBy(() -> start(Frequent.class, "catch-up=6")).hasStackTraceContaining("catchUp: '6' has no unit");
-        assertThatThrownBy(() -> start(Frequent.class, "catch-up=1M")).hasStackTraceContaining("catchUp: '1M' could mean");
+        assertThatThrownBy(() -> start(Frequent.class, "catch-up=6"))
+                .hasStackTraceContaining("catchUp: '6' has no unit");
+        assertThatThrownBy(() -> start(Frequent.class, "catch-up=1M"))
+                .hasStackTraceContaining("catchUp: '1M' could mean");
     }
 
     @Test

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
-import org.springframework.core.env.MapPropertySource;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.ApplicationContextInitializer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
@@ -21,6 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import redis.clients.jedis.DefaultRedisCredentials;
@@ -101,11 +101,22 @@ final class SpringOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ttl, soon", "database, one", "takeover, safe", "useGlobalSslContextParameters, perhaps", "enabled, perhaps", "addressLag, 10", "ttl, 1M"})
+    @CsvSource({
+        "ttl, soon",
+        "database, one",
+        "takeover, safe",
+        "useGlobalSslContextParameters, perhaps",
+        "enabled, perhaps",
+        "addressLag, 10",
+        "ttl, 1M"
+    })
     void namesAnUnreadableOption(String option, String value) {
         application(SERVICE)
                 .withPropertyValues(SERVICE + "." + option + "=" + value)
-                .run(beans -> assertThat(beans).getFailure().hasStackTraceContaining(option).hasStackTraceContaining(value));
+                .run(beans -> assertThat(beans)
+                        .getFailure()
+                        .hasStackTraceContaining(option)
+                        .hasStackTraceContaining(value));
     }
 
     @ParameterizedTest
@@ -113,10 +124,12 @@ final class SpringOptionsTest {
     void readsEnabledAsSpringReadsABoolean(String text, boolean isEnabled) {
         application(SERVICE)
                 .withInitializer(setting(SERVICE + ".enabled", text))
-                .run(beans -> assertThat(beans.containsBean("redlockClusterService")).isEqualTo(isEnabled));
+                .run(beans ->
+                        assertThat(beans.containsBean("redlockClusterService")).isEqualTo(isEnabled));
         application(COMPONENT)
                 .withInitializer(setting(COMPONENT + ".enabled", text))
-                .run(beans -> assertThat(read(beans, COMPONENT, "nodes") != null).isEqualTo(isEnabled));
+                .run(beans ->
+                        assertThat(read(beans, COMPONENT, "nodes") != null).isEqualTo(isEnabled));
     }
 
     /** Keeps the blanks, which {@code withPropertyValues} would trim. */

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
-import io.camelredlock.component.internal.options.Durations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.core.RedlockOptions;
 import java.io.IOException;
 import java.nio.file.Files;

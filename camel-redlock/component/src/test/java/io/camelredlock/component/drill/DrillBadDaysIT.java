@@ -66,6 +66,7 @@ final class DrillBadDaysIT {
                 "username=shop",
                 "password=secret",
                 "database=2",
+                "use-global-ssl-context-parameters=true",
                 "key-prefix=redlock-shop:",
                 "member-id=shop"));
     }

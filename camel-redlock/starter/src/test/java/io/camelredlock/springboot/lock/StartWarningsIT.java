@@ -62,7 +62,6 @@ final class StartWarningsIT {
         @WithLock("shop-#{#shop}-#cake.id")
         void half(long shop, Object cake) {}
 
-
         @WithLock(
                 value = {"#{'cake:' + #id}", "cake-#{#id}", "cake#2", "channel-#idle", "{cakes}:#{#id}"},
                 timeout = "0",

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import org.apache.camel.CamelContext;
 import org.apache.camel.SSLContextParametersAware;
 import org.apache.camel.support.jsse.SSLContextParameters;
 import org.apache.camel.util.ObjectHelper;
@@ -48,14 +48,12 @@ public record EngineOptions(
                     .nodes(EmbeddedRedis.NOT_STARTED)
                     .previousNodes()
                     .credentialsProvider(null)
+                    .hostnameVerifier(null)
                     .addressLag(Duration.ZERO);
             EmbeddedRedis redis = new EmbeddedRedis(owner.getCamelContext(), connection);
             return new EngineOptions(connection.build(), rules(settings), Optional.of(redis), presetNote, startupLimit);
         }
-        SSLContextParameters own = settings.getSslContextParameters();
-        ifSet(
-                own != null ? own : owner.retrieveGlobalSslContextParameters(),
-                tls -> connection.sslSocketFactory(socketFactory(tls, owner.getCamelContext())));
+        connection.sslSocketFactory(socketFactory(settings, owner));
         return new EngineOptions(
                 withLivePassword(connection.build(), connection, current),
                 rules(settings),
@@ -64,9 +62,18 @@ public record EngineOptions(
                 startupLimit);
     }
 
-    private static SSLSocketFactory socketFactory(SSLContextParameters tls, CamelContext context) {
+    /** Null if the user has given no TLS settings. With any, the connection refuses nodes without TLS. */
+    private static @Nullable SSLSocketFactory socketFactory(
+            RedlockConfiguration settings, SSLContextParametersAware owner) {
+        SSLContextParameters own = settings.getSslContextParameters();
+        SSLContextParameters tls = own != null ? own : owner.retrieveGlobalSslContextParameters();
         try {
-            return tls.createSSLContext(context).getSocketFactory();
+            if (tls != null) {
+                return tls.createSSLContext(owner.getCamelContext()).getSocketFactory();
+            }
+            return owner.isUseGlobalSslContextParameters()
+                    ? SSLContext.getDefault().getSocketFactory()
+                    : null;
         } catch (GeneralSecurityException | IOException invalid) {
             throw new IllegalArgumentException("sslContextParameters cannot be used: " + invalid.getMessage(), invalid);
         }

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.options;
 
-import java.util.HashSet;
-import java.util.Set;
-import static org.assertj.core.api.Assertions.assertThatNoException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.camelredlock.component.fixture.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
@@ -15,9 +13,11 @@ import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.RouteBuilder;

@@ -61,6 +61,9 @@ final class EngineOptionsTest {
                     service.setNodes("one:1,two:1");
                     service.setPreviousNodes("two:1,one:1");
                 }),
+                bad("TLS", "Write rediss://", service -> service.setSslContextParameters(new SSLContextParameters())),
+                bad("TLS", "Write rediss://", service -> service.setUseGlobalSslContextParameters(true)),
+                bad("TLS", "Write rediss://", service -> service.setHostnameVerifier((name, session) -> true)),
                 bad("nodes", "twice", service -> service.setNodes("one:1,one:1")),
                 bad("nodes", "blank address", service -> service.setNodes("r1:6379,,")),
                 bad("ttl", "PT0S", service -> service.setTtl(0)),
@@ -128,7 +131,7 @@ final class EngineOptionsTest {
 
     @Test
     void everySettingOfTheConnectionArrives() throws Exception {
-        service.setNodes("r1:6379, redis://r2:6380");
+        service.setNodes("r1:6379, rediss://r2:6380");
         service.setPreviousNodes("r1:6379, r3:6379");
         service.setUsername("camel");
         service.setPassword("secret");

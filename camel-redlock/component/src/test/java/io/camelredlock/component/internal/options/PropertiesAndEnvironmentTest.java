@@ -96,7 +96,7 @@ final class PropertiesAndEnvironmentTest {
         SSLContextParameters tls = new SSLContextParameters();
         main.bind("tls", tls);
         RedlockClusterService service = serviceOf(started(Map.ofEntries(
-                Map.entry("camel.cluster.redlock.nodes", dead(1)),
+                Map.entry("camel.cluster.redlock.nodes", "rediss://" + dead(1)),
                 Map.entry("camel.cluster.redlock.id", "mine"),
                 Map.entry("camel.cluster.redlock.address-lag", "1h30m"),
                 Map.entry("camel.cluster.redlock.order", "7"),
@@ -137,7 +137,7 @@ final class PropertiesAndEnvironmentTest {
         main.bind("verifier", verifier);
 
         CamelContext context = started(Map.of(
-                "camel.cluster.redlock.nodes", dead(1),
+                "camel.cluster.redlock.nodes", "rediss://" + dead(1),
                 "camel.cluster.redlock.hostname-verifier", "#verifier",
                 "camel.component.redlock.hostname-verifier", "#bean:verifier"));
 
@@ -379,9 +379,7 @@ final class PropertiesAndEnvironmentTest {
     @Test
     @Tag("before-camel-4.22")
     void warnsOfAByteOrderMark(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(
-                folder.resolve("app.properties"),
-                "\uFEFFcamel.cluster.redlock.ttl = 4s\r\n");
+        Path file = Files.writeString(folder.resolve("app.properties"), "\uFEFFcamel.cluster.redlock.ttl = 4s\r\n");
         main.setPropertyPlaceholderLocations("file:" + file);
         started(Map.of("camel.cluster.redlock.nodes", dead(1)));
 

@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.options;
 
-import org.apache.camel.support.PropertyBindingSupport;
-import java.util.HashMap;
-import io.camelredlock.component.RedlockPolicy;
 import static io.camelredlock.component.fixture.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.camelredlock.component.RedlockPolicy;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
 import org.apache.camel.CamelContext;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.main.Main;
+import org.apache.camel.support.PropertyBindingSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +78,8 @@ final class UnknownOptionTest {
         main.addInitialProperty(prefix + "nodes", dead(1));
         main.addInitialProperty(prefix + "pasword", "x");
         try {
-            assertThatThrownBy(main::start).hasStackTraceContaining("pasword is not an option. The nearest option is password");
+            assertThatThrownBy(main::start)
+                    .hasStackTraceContaining("pasword is not an option. The nearest option is password");
         } finally {
             main.stop();
         }
