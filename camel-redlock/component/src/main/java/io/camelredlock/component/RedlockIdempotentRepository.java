@@ -12,6 +12,7 @@ import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;
 import org.apache.camel.Exchange;
+import org.apache.camel.spi.Configurer;
 import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.spi.Metadata;
 import org.apache.camel.support.service.ServiceSupport;
@@ -39,6 +40,7 @@ import org.jspecify.annotations.Nullable;
         label = "bean",
         description = "Processes each message or file once in a cluster, with leases and marks on Redis (Redlock)",
         annotations = {"interfaceName=org.apache.camel.spi.IdempotentRepository"})
+@Configurer(extended = true, generateConfigurer = false) // pom.xml generates it
 public class RedlockIdempotentRepository extends ServiceSupport
         implements IdempotentRepository, CamelContextAware, FeatureMarkers.Keys {
 

@@ -23,12 +23,9 @@ import org.apache.camel.CamelContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Phased;
 import org.springframework.core.env.Environment;
@@ -109,10 +106,17 @@ final class FixedRateTicksIT {
     }
 
     @Test
-    @ExtendWith(OutputCaptureExtension.class)
-    void oneMemberRunsEachInterval(CapturedOutput log) {
-        start(Frequent.class, "catch-up=6");
-        start(Frequent.class, "catch-up=1M");
+    void refusesACatchUpThatWasMeantToBeLonger() {
+        assertThatThrownBy(() -> start(Frequent.class, "catch-up=6"))
+                .hasStackTraceContaining("catchUp: '6' has no unit");
+        assertThatThrownBy(() -> start(Frequent.class, "catch-up=1M"))
+                .hasStackTraceContaining("catchUp: '1M' could mean");
+    }
+
+    @Test
+    void oneMemberRunsEachInterval() {
+        start(Frequent.class, "catch-up=6ms");
+        start(Frequent.class, "catch-up=1m");
         int alone = runs.finishedBefore.size();
 
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> runs.finishedBefore.size() >= alone + 6);
@@ -121,9 +125,6 @@ final class FixedRateTicksIT {
                 .doesNotHaveDuplicates()
                 .isSorted()
                 .allMatch(tick -> tick == -1 || tick % 300 == 0);
-        assertThat(log.getAll())
-                .contains("job frequent: catchUp=6 has no unit, so it means 6 ms")
-                .contains("job frequent: catchUp=1M means 1 min, not months");
     }
 
     @Test
