@@ -45,12 +45,10 @@ final class InheritedValuesIT {
 
     @BeforeEach
     void configureTheComponentOnceItExists() {
-        camel.getRegistry()
-                .bind(
-                        "nodes",
-                        ComponentCustomizer.forType(
-                                RedlockComponent.class,
-                                component -> component.getConfiguration().setNodes(nodes.addresses())));
+        camel.getRegistry().bind("nodes", ComponentCustomizer.forType(RedlockComponent.class, component -> {
+            component.getConfiguration().setNodes(nodes.addresses());
+            component.getConfiguration().setKeyPrefix("redlock:");
+        }));
     }
 
     @BeforeEach
@@ -71,6 +69,7 @@ final class InheritedValuesIT {
     private RedlockClusterService addService() throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(nodes.addresses());
+        service.setKeyPrefix("redlock:");
         camel.addService(service);
         return service;
     }
