@@ -22,6 +22,9 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
     }
 
     private boolean exists() {
+        if (holding.isOfThread() && holding.isInCallersTransaction()) {
+            return entering == Entering.UNASKED_FIRST; // The transaction changes only when the lock ends.
+        }
         if (entering == Entering.UNASKED_LAST) {
             // Other work is not protected after its holder has ended.
             return holding.name().contains("STEP")
@@ -70,14 +73,6 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
         };
     }
 
-    /**
-     * An exchange that ends on another thread has left its caller's transaction. Its lock ends early, and the log
-     * warns.
-     */
-    boolean lastsUntilCommit() {
-        return holding == Holding.KEPT
-                || !leaving.name().matches("THREADS|ASYNC_DELAY|.*(PARALLEL|LATE)_.*(SPLIT|MULTICAST|RECIPIENTS)");
-    }
 
     /** Whether this is the exception with which the manual keeps the entrant out. */
     boolean isRefusal(Exception thrown) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.entries;
 
+import java.util.UUID;
+import static org.awaitility.Awaitility.await;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
@@ -44,7 +46,8 @@ import org.springframework.transaction.TransactionStatus;
  * the manual lists.
  *
  * <p>If the work does not ask for the lock, a second member does, and must not get it before the protected work has
- * ended.
+ * ended. In those cases the holder also waits for a second lock, which the second member holds: once after the work has
+ * left, and once more before its caller commits.
  *
  * <p>{@code -Dentries.sample=200} runs only so many cases, and {@code -Dentries.only='POLICY-SEDA-.*'} those that
  * match.
@@ -77,13 +80,13 @@ final class EntryRefereeIT {
         redis = RedisNodes.start(1);
         secondMember = new LockContext(redis).start(TestRoutes.of(r -> {}));
         locks = new LockContext(redis);
-        SynchronizedUnitOfWork.useIfCamelNeedsIt(locks.context);
         locks.context.getRegistry().bind(THREADS, threads);
         locks.context.getRegistry().bind("required", new SpringTransactionPolicy(manager));
         template = locks.template();
         template.setExecutorService(threads);
         locks.start(TestRoutes.of(r -> {
             holders(r);
+            secondLock(r);
             new LeavingRoutes(r, template, threads).addAll();
             entrants(r);
         }));
@@ -185,27 +188,58 @@ final class EntryRefereeIT {
     }
 
     private void hold(Trial trial) throws Exception {
+        if (!trial.cell.holding().isInCallersTransaction()) {
+            lockAndWork(trial);
+            return;
+        }
+        TransactionStatus transaction = manager.getTransaction(null);
+        try {
+            lockAndWork(trial);
+            send("direct:second", trial);
+            trial.beforeCommit();
+        } finally {
+            manager.commit(transaction);
+        }
+    }
+
+    private void lockAndWork(Trial trial) throws Exception {
         Holding holding = trial.cell.holding();
         if (holding.isOfThread()) {
-            Entering.valueOf(holding.name()).call(engine(), trial.name, PATIENCE, () -> send("direct:held", trial));
-        } else if (holding.isInCallersTransaction()) {
-            TransactionStatus transaction = manager.getTransaction(null);
-            try {
-                if (holding == Holding.KEPT) {
-                    send("direct:keep", trial);
-                }
-                send(
-                        holding == Holding.KEPT
-                                ? "direct:held"
-                                : "direct:hold-" + holding.name().split("_", 2)[0],
-                        trial);
-                trial.beforeCommit();
-            } finally {
-                manager.commit(transaction);
-            }
+            Entering.valueOf(holding.way()).call(engine(), trial.name, PATIENCE, () -> send("direct:held", trial));
+        } else if (holding == Holding.KEPT) {
+            send("direct:keep", trial);
+            send("direct:held", trial);
         } else {
-            send("direct:hold-" + holding, trial);
+            send("direct:hold-" + holding.way(), trial);
         }
+    }
+
+    private void secondLock(RouteBuilder r) {
+        RedlockPolicy second = policy(PATIENCE);
+        second.setResource("${header.second}");
+        r.from("direct:second")
+                .filter(exchange -> !Trial.of(exchange).cell.entering().asks())
+                .process(exchange -> exchange.getMessage().setHeader("second", takenUntilWaitedFor()))
+                .to("direct:second-lock");
+        r.from("direct:second-lock").policy(second).process(exchange -> {});
+    }
+
+    /** Returns a new name, which the second member holds until a waiter subscribes to its release. */
+    private String takenUntilWaitedFor() throws InterruptedException {
+        String name = UUID.randomUUID().toString();
+        Redlock engine = secondMember.component().redlock();
+        Lease taken = engine.acquire(engine.request(name).timeout(PATIENCE).autoExtend(true))
+                .orElseThrow();
+        threads.execute(() -> {
+            try (taken) {
+                await().dontCatchUncaughtExceptions()
+                        .pollInSameThread()
+                        .until(() -> !redis.get(0)
+                                .ask(node -> node.pubsubChannels("*" + name + "*"))
+                                .isEmpty());
+            }
+        });
+        return name;
     }
 
     private Exchange send(String uri, Trial trial) {
@@ -240,6 +274,7 @@ final class EntryRefereeIT {
                 .process(exchange -> askOnSecondMember(Trial.of(exchange)))
                 .process(e -> e.getMessage().setHeader("way", Trial.of(e).cell.leaving()))
                 .toD("direct:leave-${header.way}")
+                .to("direct:second")
                 .to("direct:go-on");
         r.from("direct:go-on").process(exchange -> Trial.of(exchange).goOn());
     }

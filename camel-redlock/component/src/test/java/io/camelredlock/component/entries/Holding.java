@@ -18,13 +18,21 @@ enum Holding {
     KEPT,
     USE,
     LOCK,
-    METHOD;
+    METHOD,
+    /** The call ends before the transaction around it. */
+    USE_IN_CALLERS_TRANSACTION,
+    LOCK_IN_CALLERS_TRANSACTION;
 
     boolean isOfThread() {
-        return this == USE || this == LOCK || this == METHOD;
+        return name().matches("(USE|LOCK|METHOD).*");
     }
 
     boolean isInCallersTransaction() {
-        return this == STEP_IN_CALLERS_TRANSACTION || this == POLICY_IN_CALLERS_TRANSACTION || this == KEPT;
+        return name().endsWith("IN_CALLERS_TRANSACTION") || this == KEPT;
+    }
+
+    /** The name of the way to lock, without the transaction around it. */
+    String way() {
+        return name().replace("_IN_CALLERS_TRANSACTION", "");
     }
 }

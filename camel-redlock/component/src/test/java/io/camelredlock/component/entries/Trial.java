@@ -101,7 +101,7 @@ final class Trial {
      * member.
      */
     void beforeCommit() throws InterruptedException {
-        if (!cell.entering().asks() && cell.lastsUntilCommit()) {
+        if (!cell.entering().asks()) {
             change(this::lingerUnderLock);
         }
     }

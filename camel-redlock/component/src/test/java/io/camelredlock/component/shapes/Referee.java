@@ -51,16 +51,15 @@ final class Referee {
     }
 
     /** Returns the broken promises. */
-    List<String> judge(Predicate<ShapeCase> isWarnedOf) {
+    List<String> judge() {
         try {
             compete();
             end();
             deliverAgain();
             judgeEffects(round.effects.committed(played));
-            boolean warned = isWarnedOf.test(played);
-            ledger.check(warned || !ledger.endedBeforeCommit, "the lease ended before the commit, in silence");
-            ledger.check(!warned || played.warns(), "the log warns, but the table does not");
-            ledger.check(!played.rollsBackLate() || ledger.hasRolledBackLate.get(), "the rollback did not happen");
+            ledger.check(!ledger.endedBeforeCommit, "the lease ended before the commit");
+
+    ledger.check(!played.rollsBackLate() || ledger.hasRolledBackLate.get(), "the rollback did not happen");
         } catch (Exception broken) {
             ledger.faults.add(broken.toString());
             deliveries.forEach((number, sent) -> ledger.faults.add("delivery " + number + " " + stateOf(sent)));

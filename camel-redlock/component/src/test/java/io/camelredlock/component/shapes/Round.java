@@ -62,9 +62,8 @@ final class Round implements AutoCloseable {
     /**
      * Returns the broken promises of each case.
      *
-     * @param isWarnedOf whether the log has warned that a lock of the case ends before its commit
      */
-    Map<ShapeCase, List<String>> play(Predicate<ShapeCase> isWarnedOf) throws Exception {
+    Map<ShapeCase, List<String>> play() throws Exception {
         List<Ledger> ledgers =
                 cases.stream().map(played -> new Ledger(played, this)).toList();
         members.put("first", new Member(nodes, "first", effects, ledgers));
@@ -75,7 +74,7 @@ final class Round implements AutoCloseable {
         Map<ShapeCase, Future<List<String>>> judging = new HashMap<>();
         for (Ledger ledger : ledgers) {
             Referee referee = new Referee(ledger, this, readyToStop::countDown);
-            judging.put(ledger.played, threads.submit(() -> referee.judge(isWarnedOf)));
+            judging.put(ledger.played, threads.submit(referee::judge));
         }
         readyToStop.await();
         stopFirst(cases.stream().anyMatch(played -> played.ending() == Ending.FORCED_STOP));

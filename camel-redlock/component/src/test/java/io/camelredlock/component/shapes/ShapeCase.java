@@ -117,13 +117,6 @@ record ShapeCase(Feature feature, Shape shape, boolean inside, Nesting nesting, 
         return ending == Ending.ROLLBACK && (nesting == Nesting.TRANSACTION || shape.has(Trait.TRANSACTION));
     }
 
-    /** Whether the lock may end before the commit, of which the log must warn. */
-    boolean warns() {
-        return (feature == Feature.LOCK || feature == Feature.POLICY)
-                && nesting == Nesting.TRANSACTION
-                && (shape == Shape.QUEUED_DEAD_LETTER
-                        || (inside && shape.has(Trait.PARTS) && shape.has(Trait.OWN_UNIT_OF_WORK)));
-    }
 
     String entry() {
         return "direct:" + name() + "-0";

@@ -52,20 +52,13 @@ class ShapeMatrixIT {
     private final ExecutorService rounds = Executors.newFixedThreadPool(3);
 
     private final PrintStream usual = System.err;
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     /** Thousands of cases fail on purpose, and their stack traces would fill hundreds of megabytes. */
     @BeforeEach
     void filterLog() {
-        System.setErr(new PrintStream(ONLY == null ? OutputStream.nullOutputStream() : usual, true, UTF_8) {
-            @Override
-            public void println(String line) {
-                if (line.contains("before its transaction has ended")) {
-                    warnings.add(line);
-                }
-                super.println(line);
-            }
-        });
+        if (ONLY == null) {
+            System.setErr(new PrintStream(OutputStream.nullOutputStream(), true, UTF_8));
+        }
     }
 
     @AfterEach
@@ -93,7 +86,7 @@ class ShapeMatrixIT {
 
     private Map<ShapeCase, List<String>> play(List<ShapeCase> cases) throws Exception {
         try (Round round = new Round(cases, BROKER.component().getConnectionFactory())) {
-            return round.play(played -> warnings.stream().anyMatch(line -> line.contains("Route '" + played.name())));
+            return round.play();
         }
     }
 

@@ -52,8 +52,6 @@ class ShapeTableTest {
     }
 
     private static String cell(Feature feature, Shape shape) {
-        boolean warns = ShapeCase.all().stream()
-                .anyMatch(one -> one.feature() == feature && one.shape() == shape && one.warns());
-        return (shape.escapes(feature) ? "inside only" : "holds") + (warns ? "; warns in a transaction" : "");
+        return shape.escapes(feature) ? "inside only" : "holds";
     }
 }
