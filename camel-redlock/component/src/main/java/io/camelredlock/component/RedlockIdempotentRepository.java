@@ -55,10 +55,12 @@ public class RedlockIdempotentRepository extends ServiceSupport
 
     @Metadata(
             description =
-                    "The time after which the engine stops extending the lease on a key, even if the work still runs.",
+                    "The time after which the engine stops extending the lease on a key. If you set it, all time counts, even while the work runs. By default only time without running work counts, as in a queue.",
             javaType = "java.time.Duration",
             defaultValue = "3600000")
     private long maxHold = RepositorySettings.DEFAULT_MAX_HOLD;
+
+    private boolean isMaxHoldSet;
 
     @Metadata(
             description =
@@ -182,8 +184,7 @@ public class RedlockIdempotentRepository extends ServiceSupport
         RepositorySettings settings = new RepositorySettings(
                 context.resolvePropertyPlaceholders(name),
                 retention,
-                maxHold,
-                timeout == null ? maxHold : timeout,
+                maxHold, isMaxHoldSet, timeout == null ? maxHold : timeout,
                 markAfterBlock);
         RedlockComponent redlock =
                 context.getComponent(context.resolvePropertyPlaceholders(component), RedlockComponent.class);
@@ -232,6 +233,7 @@ public class RedlockIdempotentRepository extends ServiceSupport
     /** Sets the milliseconds after which the engine stops extending the lease on a key. */
     public void setMaxHold(long maxHold) {
         this.maxHold = maxHold;
+        isMaxHoldSet = true;
     }
 
     public @Nullable Long getTimeout() {

@@ -156,7 +156,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
     StepResult adopted(LockStepParameters call, @Nullable Lease lease, @Nullable Throwable failure) {
         return exchange -> {
             if (lease != null) {
-                ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), locks.rules(settings));
+                ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), settings);
                 ComponentLocks.give(lock, call.resources(), exchange);
                 return;
             }

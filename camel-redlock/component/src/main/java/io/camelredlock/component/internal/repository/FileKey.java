@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.repository;
 
+import java.util.function.Supplier;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
@@ -47,6 +48,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private volatile Once.@Nullable Claim finalClaim;
 
     private volatile String markedKey;
+    private volatile @Nullable Supplier<Optional<String>> worker;
 
     /** What a key needs of its repository. */
     record RepositoryParts(RepositorySettings settings, CamelEngine engine, Once once, RepositoryOperations keys) {}
@@ -164,6 +166,21 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     }
 
     @Override
+    void watchWork(Redlock redlock, Supplier<Optional<String>> present) {
+        super.watchWork(redlock, present);
+        worker = present;
+        Optional.ofNullable(pathLease).ifPresent(this::watchWork);
+    }
+
+    /** Lets a further lease of the file last as long as its key. */
+    private void watchWork(Lease further) {
+        Supplier<Optional<String>> present = worker;
+        if (present != null) {
+            repository.engine().redlock().threadLocks().watchWork(further, present);
+        }
+    }
+
+    @Override
     public SynchronizationRouteAware getRouteSynchronization() {
         return this;
     }
@@ -192,6 +209,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             if (key.isPresent()) {
                 finalClaim = repository.once().tryBegin(key.get()).orElse(null);
                 markedKey = finalClaim == null ? key() : key.get();
+                Optional.ofNullable(finalClaim).ifPresent(later -> watchWork(later.lease()));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.repository;
 
+import java.util.Optional;
 import io.camelredlock.component.internal.steps.IdempotentConsumerStep;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import io.camelredlock.component.internal.work.ParallelParts;
@@ -143,6 +144,13 @@ final class MessageKey extends TakenKey {
     boolean waitsForThisThread() {
         WorkEnd begun = work;
         return begun != null && begun.waitsForThisThread();
+    }
+
+    @Override
+    Optional<String> awaitedCommit() {
+        return Optional.ofNullable(work)
+                .flatMap(WorkEnd::transactionThread)
+                .map(thread -> "the open transaction of thread " + thread.getName());
     }
 
     @Override

@@ -74,7 +74,9 @@ final class JtaTransactions {
         WatchedTransaction transaction = new WatchedTransaction();
         Synchronization reporter = new Synchronization() {
             @Override
-            public void beforeCompletion() {}
+            public void beforeCompletion() {
+ transaction.runChecks();
+ }
 
             @Override
             public void afterCompletion(int status) {

@@ -15,21 +15,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns when a lock stops protecting work that still runs: its holder has stopped waiting for a copy, or a slow
- * afterCommit callback outlasts the lock. No exchange fails for that, so the application would not notice otherwise.
- * Thread-safe.
- */
+ * Warns when a lock stops protecting work that still runs, because its holder has stopped waiting for a copy. No
+ * exchange fails for that, so the application would not notice otherwise. Thread-safe.
+
+    */
 final class UnprotectedWorkWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnprotectedWorkWarnings.class);
-    private static final Set<CamelContext> OF_DESERTION = weakSet();
-    private static final Set<CamelContext> OF_AFTER_COMMIT = weakSet();
+    private static final Set<CamelContext> OF_DESERTION = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private UnprotectedWorkWarnings() {}
 
-    private static Set<CamelContext> weakSet() {
-        return Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
-    }
 
     static void holderStopsWaiting(Exchange entrant, Lease lease) {
         if (OF_DESERTION.add(entrant.getContext())) {
@@ -43,16 +39,4 @@ final class UnprotectedWorkWarnings {
         }
     }
 
-    static void afterCommitIsSlow(@Nullable Route route, List<String> names) {
-        if (route != null && OF_AFTER_COMMIT.add(route.getCamelContext())) {
-            LOG.warn(
-                    "The lock {} of route '{}' is released although the afterCommit callbacks of its transaction still run,"
-                            + " because they have taken more than a second. If one of them waits for another taker of the"
-                            + " lock, move that wait to afterCompletion. If one of them writes slowly, as to a cache, that"
-                            + " write was not protected: use @WithLock, which outlasts all of them. This warning appears"
-                            + " only once",
-                    SafeText.line(names),
-                    route.getRouteId());
-        }
-    }
 }

@@ -257,6 +257,11 @@ public final class WorkEnd {
                 dependent.transactionThread(), dependent.open().contains(this)));
     }
 
+    /** Returns the thread of the transaction for which the work waits, if any. */
+    public synchronized Optional<Thread> transactionThread() {
+        return machine.transactionThread();
+    }
+
     /** Whether a step of the work has thrown. */
     public synchronized boolean hasThrown() {
         return machine.hasThrown();

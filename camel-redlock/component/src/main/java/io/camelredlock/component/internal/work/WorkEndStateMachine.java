@@ -109,6 +109,10 @@ final class WorkEndStateMachine {
         return verdict.outcome() == WorkEnd.Outcome.FAILED;
     }
 
+    Optional<Thread> transactionThread() {
+        return Optional.ofNullable(transactionThread);
+    }
+
     boolean waitsForTransactionOf(@Nullable Thread thread) {
         return thread != null && thread.equals(transactionThread);
     }

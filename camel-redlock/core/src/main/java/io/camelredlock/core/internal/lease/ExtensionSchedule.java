@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import java.util.Optional;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.config.OptionRules;
@@ -23,6 +26,9 @@ final class ExtensionSchedule {
      */
     private static final long SOON_NANOS = Duration.ofMillis(20).toNanos();
 
+    /** How often the log names the worker of a long hold. */
+    private static final long REPORT_NANOS = Duration.ofMinutes(5).toNanos();
+
     private static final Logger LOG = LoggerFactory.getLogger(ExtensionSchedule.class);
 
     private final Timers timers;
@@ -32,6 +38,11 @@ final class ExtensionSchedule {
     private boolean automatic;
     private long holdUntil;
     private boolean hasWarned;
+    private long lastLook;
+    private long lastReport;
+
+    /** Set if only the time without work counts towards {@code maxHold}. */
+    private volatile @Nullable Supplier<Optional<String>> worker;
 
     ExtensionSchedule(Timers timers, RedlockOptions options, LeaseState lease) {
         this.timers = timers;
@@ -42,8 +53,14 @@ final class ExtensionSchedule {
 
     void restart(boolean autoExtend, Duration maxHold) {
         automatic = autoExtend;
-        holdUntil = timers.nowNotAhead() + maxHold.toNanos();
+        lastLook = timers.nowNotAhead();
+        lastReport = lastLook;
+        holdUntil = lastLook + maxHold.toNanos();
         next.cancel();
+    }
+
+    void watchWork(Supplier<Optional<String>> present) {
+        worker = present;
     }
 
     boolean isAutomatic() {
@@ -100,11 +117,37 @@ final class ExtensionSchedule {
             return left;
         }
         long ttl = lease.request().ttl().toNanos();
+        if (lookAtWork()) {
+            lease.reachedMaxHold(false);
+            return Duration.ofNanos(Math.max(ttl, left.toNanos()));
+        }
         long allowed =
                 holdUntil - timers.nowNotAhead() + lease.validity().drift().toNanos();
         lease.reachedMaxHold(allowed <= ttl);
         warnBeforeMaxHold(allowed);
         return Duration.ofNanos(Math.min(Math.max(ttl, left.toNanos()), allowed));
+    }
+
+    /**
+     * Returns whether watched work runs. If so, the time since the last extension does not count towards {@code
+     * maxHold}.
+     */
+    private boolean lookAtWork() {
+        Supplier<Optional<String>> watched = worker;
+        Optional<String> present = watched == null ? Optional.empty() : watched.get();
+        long now = timers.nowNotAhead();
+        holdUntil += present.isPresent() ? now - lastLook : 0;
+        lastLook = now;
+        if (present.isPresent() && now - lastReport >= Math.min(REPORT_NANOS, lease.request().maxHold().toNanos())) {
+            lastReport = now;
+            LOG.warn(
+                    "The lease on {} has been held for {} s by {}, and lasts as long as that work. If the work hangs, end"
+                            + " it or free the lock. Set maxHold to limit the hold, which also ends this warning.",
+                    lease.request().resources(),
+                    lease.age().toSeconds(),
+                    present.get());
+        }
+        return present.isPresent();
     }
 
     /**
@@ -119,9 +162,13 @@ final class ExtensionSchedule {
                                 request.maxHold().toNanos() / 5, request.ttl().toNanos())) {
             hasWarned = true;
             LOG.warn(
-                    "The lease on {} will end in {} ms, when it has been held for maxHold ({} ms), even if its work is still"
-                            + " running. If the work needs longer, raise the option maxHold.",
-                    request.resources(),
+                    worker == null
+                            ? "The lease on {} will end in {} ms, when it has been held for maxHold ({} ms), even if its work"
+                                    + " is still running. If the work needs longer, raise the option maxHold."
+                            : "The lease on {} will end in {} ms, when it has been held without running work for maxHold ({}"
+                                    + " ms), as in a queue. If its work begins later than that, raise the option maxHold.",
+
+    request.resources(),
                     Math.max(0, holdUntil - timers.nowNotAhead()) / 1_000_000,
                     request.maxHold().toMillis());
         }
