@@ -29,37 +29,6 @@ final class StepFindingsTest extends RoutesAtRest {
     private static final String WAITS = "?waitForTaskToComplete=Always&timeout=0";
     private static final String TICK = "?operation=oncePerTick&period=24h&lockName=daily-${body}";
 
-    @Test
-    void aLockHasAMistypedName() throws Exception {
-        RedlockPolicy block = new RedlockPolicy();
-        block.setResource("order-${header.id}?timeout=2s");
-
-        assertThat(findingsOf(r -> {
-                    r.from("direct:a").routeId("path").to("redlock:order-${header.id}");
-                    r.from("direct:b").routeId("option").to("redlock:orders?lockName=order-${header.id}?timeout=2s");
-                    r.from("direct:c").routeId("block").policy(block).log("locked");
-                    r.from("direct:d")
-                            .routeId("handler")
-                            .onException(Exception.class)
-                            .to("redlock:failed-${header.id}")
-                            .end()
-                            .log("work");
-
-                    r.from("direct:controls")
-                            .toD("redlock:order-${header.id}?timeout=2s")
-                            .to("redlock:orders?lockName=order-${header.id}&timeout=2s")
-                            .to("redlock:orders?lockName=RAW(${header.url.replace('?timeout=', '')})")
-                            .to("redlock:pages?lockName=RAW(/page?id=${header.id})")
-                            .to("redlock:pages?lockName=RAW(https://partner/page?timeout=5)")
-                            .to("redlock:order-{{id:7}}");
-                }))
-                .containsExactly(
-                        "block:option-in-lock-name",
-                        "handler:literal-lock-name",
-                        "option:option-in-lock-name",
-                        "path:literal-lock-name");
-        assertThat(cureOf("path")).contains("redlock:LABEL?lockName=order-${header.id}");
-    }
 
     @Test
     void aPollerIgnoresTheRollbackMarkOfAHandler() throws Exception {

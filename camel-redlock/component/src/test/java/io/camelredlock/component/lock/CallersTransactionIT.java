@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.lock;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -59,7 +60,6 @@ class CallersTransactionIT extends OneLockContext {
             r.from("seda:request").to("direct:step");
             r.from("seda:remote").toD("redlock:${body}?timeout=500ms");
             r.from("direct:long").toD("redlock:${body}?maxHold=1h").to("direct:work");
-            r.from("direct:try").toD("redlock:${body}?operation=tryAcquire&failIfNotAcquired=false");
             r.from("direct:key")
                     .idempotentConsumer(r.body(), new RedlockIdempotentRepository("orders"))
                     .to("direct:work");
@@ -74,15 +74,14 @@ class CallersTransactionIT extends OneLockContext {
     private record Work(Thread thread, Lease lease) {}
 
     @ParameterizedTest
-    @ValueSource(strings = {"step", "policy", "release", "enrich"})
+    @ValueSource(strings = {"step", "policy", "release", "enrich", "part", "long"})
     void aLockLastsUntilTheTransactionEndsAndLaterCallsReenterIt(String route) {
         for (boolean rollBack : List.of(false, true)) {
             new TransactionTemplate(manager).executeWithoutResult(transaction -> {
                 Work first = call(route, a);
                 assertThat(first.thread()).isSameAs(Thread.currentThread());
                 call(route, b);
-                assertThat(List.of(call(route, a), call("part", a), call("step", a)))
-                        .containsOnly(first);
+                assertThat(List.of(call(route, a), call("part", a), call("step", a), call("long", a))).containsOnly(first);
                 assertThat(first.lease().isValid()).isTrue();
                 if (rollBack) {
                     transaction.setRollbackOnly();
@@ -94,8 +93,8 @@ class CallersTransactionIT extends OneLockContext {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"early-step", "early-policy", "permit", "part"})
-    void permitsPartsAndTheOptionEndEarlyButKeepTheThread(String route) {
+    @ValueSource(strings = {"early-step", "early-policy", "permit"})
+    void permitsAndTheOptionEndEarlyButKeepTheThread(String route) {
         inTransaction(() -> {
             Work work = call(route, a);
 
@@ -134,36 +133,15 @@ class CallersTransactionIT extends OneLockContext {
         assertThat(locks.template().requestBody("direct:key", b)).isInstanceOf(Work.class);
     }
 
-    @Test
-    void aThreadReleasesItsKeptLocksOnlyBeforeItWaits() throws Exception {
-        Lease taken = locks.heldByOther(b);
-        AtomicReference<Work> first = new AtomicReference<>();
-        CompletableFuture<?> service = CompletableFuture.runAsync(
-                () -> inTransaction(() -> {
-                    Work kept = call("step", a);
-                    locks.template().sendBody("direct:try", b);
-                    assertThat(kept.lease().isValid()).isTrue();
-                    first.set(kept);
-                    assertThat(call("step", b).thread()).isSameAs(Thread.currentThread());
-                }),
-                task -> new Thread(task).start());
-        await().until(() -> first.get() != null || service.isDone());
-
-        locks.awaitFree(a);
-        assertThat(service).isNotDone();
-        taken.release();
-
-        service.get();
-        locks.awaitFree(b);
-    }
 
     @ParameterizedTest
-    @ValueSource(strings = {"parallel", "request", "long"})
-    void aCallThatCannotReenterAKeptLockDoesNotWaitForTheCommit(String route) {
+    @ValueSource(strings = {"parallel", "request", "permit"})
+    void aCallThatCannotReenterAKeptLockIsRefused(String route) {
         inTransaction(() -> {
             Work first = call("step", a);
 
-            assertThat(call(route, a).lease()).isNotSameAs(first.lease());
+            assertThatThrownBy(() -> call(route, a)).rootCause().hasMessageContaining("a transaction keeps [" + a + "]");
+            assertThat(first.lease().isValid()).isTrue();
         });
         locks.awaitFree(a);
     }

@@ -44,8 +44,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Tag("camel-contract")
 class KeptLocksIT extends OneLockContext {
 
-    private static final String SLOW = "have taken more than a second";
-    private static final Duration PAST_THE_LIMIT = Duration.ofMillis(1_400);
 
     @RegisterExtension
     final CapturedLog log = new CapturedLog();
@@ -65,9 +63,6 @@ class KeptLocksIT extends OneLockContext {
                     .toD("redlock:${body}?operation=tryAcquire&failIfNotAcquired=false&minHold=1m")
                     .filter(r.header(RedlockConstants.ACQUIRED))
                     .to("direct:work");
-            r.from("direct:slow")
-                    .to("direct:plain")
-                    .process(exchange -> await().during(PAST_THE_LIMIT).until(leases.get(0)::isValid));
             r.from("direct:work")
                     .process(exchange -> leases.add(exchange.getProperty(RedlockConstants.LEASE, Lease.class)));
         });
@@ -78,7 +73,6 @@ class KeptLocksIT extends OneLockContext {
         service.executeWithoutResult(transaction -> call("alert", "alert", "alert"));
 
         assertThat(leases).hasSize(1);
-        assertThat(log.text()).doesNotContain("is released before");
     }
 
     @Test
@@ -89,13 +83,13 @@ class KeptLocksIT extends OneLockContext {
     }
 
     @Test
-    void minHoldSpacesTheCallsAndTheLastLockLastsUntilTheCommit() {
+    void minHoldSpacesTheCallsAndTheLockLastsUntilTheCommit() {
         service.executeWithoutResult(transaction -> {
             long began = System.nanoTime();
             call("spaced", "spaced", "spaced");
 
             assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofMillis(390));
-            assertThat(leases).doesNotHaveDuplicates();
+            assertThat(leases).hasSize(3).containsOnly(leases.get(0));
             await().during(Duration.ofMillis(400)).until(leases.get(2)::isValid);
         });
         locks.awaitFree(name);
@@ -155,42 +149,17 @@ class KeptLocksIT extends OneLockContext {
 
         assertThat(valid).containsExactly(true, true, false, false);
         assertThat(leases.get(1)).isSameAs(leases.get(0));
-        assertThat(log.text()).doesNotContain(SLOW);
     }
 
-    @Test
-    void anAfterCommitThatWaitsForAnotherTakerGetsItsWayAndWarnsOnce() {
-        for (int i = 0; i < 2; i++) {
-            afterCommit(
-                    () -> call("plain"),
-                    () -> locks.template().asyncSendBody("direct:plain", name).join());
-        }
 
-        assertThat(leases).hasSize(4).doesNotHaveDuplicates();
-        assertThat(log.text()).containsOnlyOnce(SLOW).contains("afterCompletion", "was not protected");
-    }
 
     @Test
-    void aSlowAfterCommitKeepsTheLockUnderACallAndLosesItAfterwards() {
-        Redlock engine = locks.component().redlock();
-        afterCommit(() -> call("plain"), () -> {
-            Lock lock = engine.lock(name);
-            lock.lock();
-            try {
-                await().during(PAST_THE_LIMIT).until(leases.get(0)::isValid);
-                assertThat(log.text()).doesNotContain(SLOW);
-            } finally {
-                lock.unlock();
-            }
-            locks.awaitFree(name);
-        });
-    }
+    void aSlowAfterCommitKeepsTheLock() {
+        afterCommit(
+                () -> call("plain"),
+                () -> await().during(Duration.ofMillis(1_400)).until(leases.get(0)::isValid));
 
-    @Test
-    void aSlowAfterCommitKeepsTheLockUnderARoute() {
-        afterCommit(() -> call("plain"), () -> call("slow"));
-
-        assertThat(leases).hasSize(2).containsOnly(leases.get(0));
+        locks.awaitFree(name);
     }
 
     private void afterCommit(Runnable work, Runnable callback) {

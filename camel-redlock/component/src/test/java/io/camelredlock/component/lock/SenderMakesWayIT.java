@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.lock;
 
+import static org.awaitility.Awaitility.await;
+import java.time.Duration;
+import io.camelredlock.core.recipes.Once;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,13 +25,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A sender gives up its share in a lock wherever keeping it could deadlock, and nowhere else. */
+/** A sender gives up its share in a lock where it would wait for itself, but never to wait for another lock. */
 @Isolated
 @Tag("camel-contract")
 final class SenderMakesWayIT extends SendingRoutes {
 
     private static final String ASK = "direct:ask";
-    private static final String GIVES_UP = "gives up its own share";
 
     private final String other = name + "-other";
 
@@ -43,7 +45,7 @@ final class SenderMakesWayIT extends SendingRoutes {
         call(START);
 
         assertStory("free");
-        assertThat(log.text()).doesNotContain(GIVES_UP, "waits for its own lock");
+        assertThat(log.text()).doesNotContain("waits for its own lock");
         assertThat(warnings())
                 .filteredOn(line -> line.contains("asks for it again"))
                 .hasSize(List.of("part", "request", "new exchange").contains(way) ? 0 : 1);
@@ -118,51 +120,38 @@ final class SenderMakesWayIT extends SendingRoutes {
                 "part",
                 "new exchange"
             })
-    void aSenderKeepsItsShareBesideAFreeLockAndGivesItUpForATakenOne(String way) throws Exception {
+    void aSenderKeepsItsShareWhileItWaitsForAnotherLock(String way) throws Exception {
         start(r -> {
             r.from(START).to(step, AUDIT, ASK, LOOK, release);
             addAsking(r, way, other);
         });
-        call(START);
+        contend(() -> call(START));
+
         assertStory("held");
         assertThat(warnings()).isEmpty();
-
-        contend(() -> call(START));
-        contend(() -> call(START));
-
-        assertThat(warnings()).singleElement().asString().contains(GIVES_UP);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"step", "use"})
-    void aSendersTransactionKeepsItsShareBesideAFreeLockAndGivesItUpForATakenOne(String way) throws Exception {
+    void aSendersTransactionKeepsItsShareWhileItWaitsForAnotherLock(String way) throws Exception {
         start(r -> {
             r.from(START).to(step, AUDIT);
             addAsking(r, way, other);
         });
-        Runnable service = () -> inTransaction(() -> List.of(START, ASK, LOOK).forEach(this::call));
-        service.run();
+        contend(() -> inTransaction(() -> List.of(START, ASK, LOOK).forEach(this::call)));
+
         assertStory("held");
-
-        contend(service);
-
-        assertThat(warnings())
-                .filteredOn(line -> line.contains("[" + name + "]"))
-                .hasSize(1);
     }
 
-    /**
-     * Holds the other lock and its permits until the sender's lease has ended, as somebody does who locks in the
-     * opposite order.
-     */
+    /** Holds the other lock and its permits until the sender waits for them. */
     private void contend(Runnable sender) throws Exception {
-        int index = sent.size();
+        
         CompletableFuture<?> sending;
         try (Lease taken = engine().acquire(
                         engine().request(other, other + "#2").timeout(PATIENCE).autoExtend(true))
                 .orElseThrow()) {
             sending = CompletableFuture.runAsync(sender);
-            until(() -> sent.size() > index && !sent.get(index).isValid());
+            until(() -> engine().waiters() > 0);
             assertThat(taken.isValid()).isTrue();
         }
         sending.get();
@@ -189,41 +178,35 @@ final class SenderMakesWayIT extends SendingRoutes {
     }
 
     @Test
-    void aSenderGivesUpItsShareForAKeyWhoseHolderWaitsForTheLock() throws Exception {
-        RedlockIdempotentRepository keys = new RedlockIdempotentRepository("orders");
-        start(r -> {
-            r.from(START)
-                    .to(step, AUDIT)
-                    .idempotentConsumer(r.constant(name), keys)
-                    .log("no duplicate");
-            r.from(ASK)
-                    .idempotentConsumer(r.constant(name), keys)
-                    .process(locks.journal.step("key"))
-                    .process(exchange -> until(() -> !sent.isEmpty()))
-                    .to(step);
-        });
-        CompletableFuture<?> holderOfKey = CompletableFuture.runAsync(() -> call(ASK));
-        until(() -> locks.journal.has("key"));
+    void aSenderKeepsItsShareWhileItWaitsForAKey() throws Exception {
+        start(r -> r.from(START)
+                .to(step, AUDIT)
+                .idempotentConsumer(r.constant(name), new RedlockIdempotentRepository("orders"))
+                .to(LOOK));
+        Once.Claim taken = new Once(engine(), "orders").begin(name).orElseThrow();
 
-        call(START);
+        CompletableFuture<?> sender = CompletableFuture.runAsync(() -> call(START));
+        until(() -> engine().waiters() > 0);
+        await().during(Duration.ofMillis(1_200)).until(sent.get(0)::isValid);
+        taken.close();
 
-        holderOfKey.get();
-        assertThat(warnings()).singleElement().asString().contains(GIVES_UP);
+        sender.get();
+        assertStory("held");
     }
 
     @Test
-    void aTransactionThatAsksAgainWhileTheQueueWorksMakesWayAndWarns() throws Exception {
+    void aTransactionThatAsksAgainWaitsForTheQueueAndGetsTheSameLease() throws Exception {
         start(r -> r.from(START).to(step, SHIP));
 
         CompletableFuture<?> service = CompletableFuture.runAsync(
                 () -> inTransaction(() -> List.of(START, START).forEach(this::call)));
-        until(() -> !warnings().isEmpty());
-        look();
+        await().during(Duration.ofMillis(300)).until(() -> sent.size() == 1);
         workMayEnd.countDown();
-        service.get();
 
-        assertStory("held");
-        assertThat(warnings()).singleElement().asString().contains("before its transaction has ended");
+        service.get();
+        assertThat(sent).hasSize(2).containsOnly(sent.get(0));
+        assertStory();
+        assertThat(warnings()).isEmpty();
     }
 
     @Test

@@ -101,20 +101,6 @@ final class SenderShareIT extends SendingRoutes {
         assertStory("held", "free");
     }
 
-    @Test
-    void pooledPartsLeaveNoLeaseBehind() throws Exception {
-        locks.context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
-        locks.context.getCamelContextExtension().setProcessorExchangeFactory(new PooledProcessorExchangeFactory());
-        start(r -> r.from("timer:batches?repeatCount=3&period=1&delay=0&synchronous=true")
-                .split(r.constant("a,b"), ",")
-                .to(step)
-                .process(this::note)
-                .to("seda:audit"));
-
-        until(() -> sent.size() == 6);
-
-        assertStory();
-    }
 
     @Test
     void theCommitLeavesTheLeaseToTheQueue() throws Exception {

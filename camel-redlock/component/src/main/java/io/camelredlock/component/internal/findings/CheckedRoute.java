@@ -54,7 +54,11 @@ final class CheckedRoute {
         return !isAdded.getAndSet(true);
     }
 
-    void forgetRisks() {
+    boolean isAdded() {
+ return isAdded.get();
+}
+
+ void forgetRisks() {
         risks = new AtomicReference<>();
     }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
+import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.CapturedLog;
@@ -14,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The warning that comes before {@code maxHold} ends a lease. */
+/** Which time counts towards {@code maxHold}, and the warnings that come before it ends a lease. */
 class MaxHoldTest {
 
     private final ModelCluster cluster = new ModelCluster(1);
@@ -68,5 +71,47 @@ class MaxHoldTest {
 
         assertThat(warnings()).isEmpty();
         assertThat(lease.isValid()).isTrue();
+    }
+
+    @Test
+    void onlyTheTimeWithoutWorkCountsForWatchedWork() {
+        Lease lease = hold(Duration.ofMinutes(5));
+        AtomicBoolean works = new AtomicBoolean();
+        redlock.threadLocks().watchWork(lease, () -> Optional.of("the importer").filter(worker -> works.get()));
+
+        cluster.pass(Duration.ofMinutes(3));
+        works.set(true);
+        cluster.pass(Duration.ofMinutes(13));
+        assertThat(log.lines()).filteredOn(line -> line.contains("by the importer")).hasSize(3);
+        assertThat(warnings()).isEmpty();
+
+        works.set(false);
+        cluster.pass(Duration.ofSeconds(110));
+        assertThat(lease.isValid()).isTrue();
+        assertThat(warnings()).singleElement().asString().contains("without running work");
+        cluster.pass(Duration.ofSeconds(20));
+        assertThat(lease.loss()).get().asString().contains("HELD_TOO_LONG");
+    }
+
+    @Test
+    void workThatBeginsJustBeforeTheLimitKeepsItsLease() {
+        Lease lease = hold(Duration.ofMinutes(5));
+        AtomicBoolean works = new AtomicBoolean();
+        redlock.threadLocks().watchWork(lease, () -> Optional.of("the importer").filter(worker -> works.get()));
+
+        cluster.pass(Duration.ofSeconds(296));
+        works.set(true);
+        cluster.pass(Duration.ofMinutes(1));
+
+        assertThat(lease.isValid()).isTrue();
+    }
+
+    @Test
+    void theWaitForASecondLockEndsAnywhereInItsLastFifth() {
+        List<Long> seconds = IntStream.range(0, 200)
+                .mapToObj(wait -> redlock.threadLocks().shortenAtRandom(Duration.ofSeconds(30)).toSeconds())
+                .toList();
+
+        assertThat(seconds).contains(24L, 29L).allMatch(end -> end >= 24 && end <= 30);
     }
 }

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.findings;
+
+import io.camelredlock.component.internal.camel.PooledExchanges;
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.RouteOutline;
+import org.apache.camel.CamelContext;
+
+/** Fails the start of a route that would leave its locks held, lose its leadership's consumer, or skip a job. */
+final class StartRefusals {
+
+    private StartRefusals() {}
+
+    static void check(CheckedRoute checked, RouteOutline outline) {
+        String id = checked.route.getRouteId();
+        CamelContext context = checked.route.getCamelContext();
+        if (PooledExchanges.areOn(context) && breaksWithPool(outline, context)) {
+            PooledExchanges.refuse(context, "Route '" + id + "'");
+        }
+        if (!checked.acknowledged().contains(FindingId.SHARED_JOB_NAME)) {
+            SharedJobNames.of(outline).stream().findFirst().ifPresent(risk -> {
+                throw new IllegalStateException(checked.findingOf(risk) + " If the routes are meant to be one job, set "
+                        + Acknowledgements.PREFIX + id + "=" + risk.id() + ", and the same for the other route");
+            });
+        }
+    }
+
+    private static boolean breaksWithPool(RouteOutline outline, CamelContext context) {
+        return (RouteNamespaces.isMaster(outline.route()) && context.hasService(OurClusterService.class) != null)
+                || outline.root().nested().anyMatch(step -> step.isLock() && !step.endsLeaseWithBlock());
+    }
+}

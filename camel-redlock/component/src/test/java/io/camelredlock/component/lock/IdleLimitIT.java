@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.camelredlock.component.RedlockIdempotentRepository;
+import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.OneLockContext;
+import io.camelredlock.component.internal.options.CapturedLog;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseReport;
+import io.camelredlock.core.Loss;
+import java.lang.reflect.Field;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.seda.SedaEndpoint;
+import org.apache.camel.support.DefaultExchange;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/**
+ * By default, only time without running work counts towards {@code maxHold}. All shapes run at once, and with that
+ * default cut from minutes to seconds.
+ */
+@Isolated
+@Tag("slow")
+@Tag("camel-contract")
+final class IdleLimitIT extends OneLockContext {
+
+    private static final long LIMIT_MILLIS = 4_000;
+    private static final List<String> WORKING =
+            List.of("step", "permit", "policy", "key", "queued", "sender", "redelivered", "manual-at-work", "kept");
+    private static final List<String> ENDING =
+            List.of("waiting", "discarded", "discarded-key", "resequenced", "manual", "late-copy", "chosen");
+
+    @RegisterExtension
+    final CapturedLog log = new CapturedLog();
+
+    private final Map<String, Lease> leases = new ConcurrentHashMap<>();
+    private final Processor work = exchange -> workMayEnd.await();
+
+    @Test
+    void aLeaseLastsAsLongAsItsWorkAndEndsWithoutAny(@TempDir Path inbox) throws Exception {
+        locks.withShortTtl();
+        Files.writeString(inbox.resolve("first.txt"), "1");
+        locks.context.getRegistry().bind("keys", shortened(new RedlockIdempotentRepository("keys")));
+        startRoutes(r -> {
+            addWorking(r, inbox);
+            addEnding(r);
+        });
+        begin();
+
+        await().until(() -> {
+            locks.component().redlock().admin().leases().stream()
+                    .map(LeaseReport::lease)
+                    .forEach(lease -> leases.putIfAbsent(lease.resources().get(0), lease));
+            return ENDING.stream().allMatch(name -> !of(name).isEmpty() && !of(name).get(0).isValid())
+                    
+                    && log.text().split("by exchange \\S+ of route 'step'", -1).length > 2;
+        });
+
+        assertThat(WORKING).allSatisfy(name -> assertThat(of(name)).as(name).singleElement().matches(Lease::isValid));
+        assertThat(of("first.txt")).hasSize(2).allMatch(Lease::isValid);
+        assertThat(ENDING)
+                .allSatisfy(name -> assertThat(of(name).get(0).loss().map(Loss::reason))
+                        .as(name)
+                        .contains(Loss.Reason.HELD_TOO_LONG));
+    }
+
+    private List<Lease> of(String name) {
+        return leases.values().stream()
+                .filter(lease -> lease.resources().get(0).matches("(.*:)?" + name + "(#\\d|-\\d+)?"))
+                .toList();
+    }
+
+    private void addWorking(RouteBuilder r, Path inbox) {
+        RedlockPolicy policy = shortened(new RedlockPolicy());
+        policy.setResource("policy");
+        r.from("direct:step").routeId("step").to(lock("step")).process(work);
+        r.from("direct:permit").to(lock("permit?permits=2")).process(work);
+        r.from("direct:policy").policy(policy).process(work);
+        r.from("direct:key").idempotentConsumer(r.constant("key")).idempotentRepository("keys").process(work);
+        r.from("direct:queued").to(lock("queued")).to("seda:work");
+        r.from("seda:work").process(work);
+        r.from("direct:sender").to(lock("sender")).to("seda:note").process(work);
+        r.from("seda:note").log("noted");
+        r.from("direct:redelivered")
+                .errorHandler(r.defaultErrorHandler().maximumRedeliveries(-1).redeliveryDelay(200))
+                .to(lock("redelivered"))
+                .validate(exchange -> workMayEnd.getCount() == 0);
+        r.from("direct:manual-at-work").to(lock("manual-at-work?scope=manual")).process(work);
+        r.from("direct:kept").to(lock("kept"));
+        r.from("file:" + inbox + "?sortBy=file:name&readLock=idempotent&idempotentRepository=#keys"
+                        + "&idempotentKey=${file:name}-${file:size}")
+                .process(work);
+    }
+
+    private void addEnding(RouteBuilder r) {
+        r.from("direct:waiting").to(lock("waiting")).to("seda:unread");
+        r.from("direct:discarded").to(lock("discarded")).to("seda:full?size=1&discardWhenFull=true");
+        r.from("direct:discarded-key")
+                .idempotentConsumer(r.constant("discarded-key"))
+                .idempotentRepository("keys")
+                .to("seda:full?size=1&discardWhenFull=true");
+        r.from("direct:resequenced").to(lock("resequenced")).to("direct:sort");
+        r.from("direct:sort").resequence(r.constant(1)).timeout(2_000).log("sorted");
+        r.from("direct:manual").to(lock("manual?scope=manual"));
+        r.from("direct:late-copy").process(exchange -> exchange.setProperty("copy", exchange.copy()));
+        r.from("direct:copy").to(lock("late-copy"));
+        r.from("direct:chosen").to("redlock:chosen?maxHold=" + LIMIT_MILLIS + "ms").process(work);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // The leases show what has become of each exchange.
+    private void begin() {
+        locks.template().sendBody("seda:full?size=1&discardWhenFull=true", "fills the queue");
+        locks.template().sendBody("direct:sort", "makes the next one a duplicate");
+        for (String route : List.of("resequenced", "waiting", "discarded", "discarded-key", "manual", "queued")) {
+            locks.template().sendBody("direct:" + route, "");
+        }
+        locks.template().send("direct:copy", locks.send("direct:late-copy").getProperty("copy", Exchange.class));
+        for (String route : List.of("step", "permit", "policy", "key", "sender", "redelivered", "manual-at-work", "chosen")) {
+            new Thread(() -> locks.template().send("direct:" + route, exchange -> {})).start();
+        }
+        new Thread(() -> new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+                        .executeWithoutResult(transaction -> {
+                            locks.send("direct:kept");
+                            await().forever().until(() -> workMayEnd.getCount() == 0);
+                        }))
+                .start();
+    }
+
+    private Endpoint lock(String uri) {
+        return shortened(locks.context.getEndpoint("redlock:" + uri));
+    }
+
+    /** The setter would choose a limit, towards which all time counts. */
+    private static <T> T shortened(T settings) {
+        try {
+            Field maxHold = settings.getClass().getDeclaredField("maxHold");
+            maxHold.setAccessible(true);
+            maxHold.setLong(settings, LIMIT_MILLIS);
+            return settings;
+        } catch (ReflectiveOperationException renamed) {
+            throw new IllegalStateException(renamed);
+        }
+    }
+}
