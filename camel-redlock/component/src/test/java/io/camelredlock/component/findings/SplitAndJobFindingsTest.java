@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.findings;
 
+import io.camelredlock.component.internal.findings.RouteFindings;
+import io.camelredlock.component.RedlockAdmin;
 import static org.apache.camel.builder.AggregationStrategies.groupedBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -152,6 +154,7 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
         elsewhere.setCamelContext(member.context);
         other.setClusterService(elsewhere);
         member.context.addComponent("other", other);
+ acknowledgeSharedName("calls", "copy", "label-1", "label-2", "original");
 
         assertThat(findingsOf(r -> {
                     r.from("quartz:sales?cron=0+0+3+*+*+?").routeId("original").to("redlock:report" + TICK);
@@ -180,19 +183,29 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
                     r.from("timer:g").to("redlock:by-hand" + TICK);
                     r.from("direct:by-hand").to("redlock:by-hand" + TICK);
                 }))
+                .isEmpty();
+        assertThat(RouteFindings.of(member.context).list(true).orElseThrow())
+                .map(found -> found.routeId() + ":" + found.id())
                 .isEqualTo(each("shared-job-name", "calls", "copy", "label-1", "label-2", "original"));
     }
 
     @Test
     void aSharedNameComesAndGoesWithItsRoute() throws Exception {
+        acknowledgeSharedName("later");
         assertThat(findingsOf(r -> r.from("timer:a").routeId("first").to("redlock:report" + TICK)))
                 .isEmpty();
 
         member.route(TestRoutes.of(r -> r.from("timer:b").routeId("later").to("redlock:report" + TICK)));
-        assertThat(Findings.of(member.context)).isEqualTo(each("shared-job-name", "first", "later"));
+        assertThat(Findings.of(member.context)).isEqualTo(each("shared-job-name", "first"));
 
         member.context.removeRoute("later");
         assertThat(Findings.of(member.context)).isEmpty();
+    }
+
+    private void acknowledgeSharedName(String... routes) {
+        for (String id : routes) {
+            member.context.getPropertiesComponent().addInitialProperty("camel.redlock.acknowledged." + id, "shared-job-name");
+        }
     }
 
     private static List<String> each(String finding, String... routes) {

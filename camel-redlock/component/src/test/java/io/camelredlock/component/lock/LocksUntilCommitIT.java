@@ -89,6 +89,7 @@ final class LocksUntilCommitIT extends OneLockContext {
     private void routes(RouteBuilder r) {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("${header.name}");
+ policy.setSeparator(",");
         String step = "redlock:accounts?separator=,&lockName=${header.name}";
         r.from("direct:step").to(step, "direct:work");
         r.from("direct:policy").policy(policy).to("direct:work");
@@ -267,7 +268,7 @@ final class LocksUntilCommitIT extends OneLockContext {
                 }
             }
             default -> {
-                Exchange sent = member.send("direct:" + way, Map.of("name", List.of(names)));
+                Exchange sent = member.send("direct:" + way, Map.of("name", String.join(",", names)));
                 if (sent.isFailed()) {
                     throw sent.getException();
                 }

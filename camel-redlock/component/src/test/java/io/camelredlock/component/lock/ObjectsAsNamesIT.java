@@ -108,14 +108,28 @@ final class ObjectsAsNamesIT extends OneLockContext {
 
     @ParameterizedTest
     @ValueSource(strings = {"joined", "toD", "key"})
-    void suchAValueThatCamelHasMadeTextWarnsOnce(String way) throws Exception {
+    void suchAValueThatCamelHasMadeTextIsRefusedToo(String way) throws Exception {
         start();
 
-        send(way, new Object());
-        send(way, new Object());
+        for (Object entity : List.of(new Object(), new Order(), "id" + Order.class.getName() + "@1b6d3586", "[B@1b6d3586", "[Ljava.lang.String;@1b6d3586")) {
+            assertThat(send(way, entity).getException()).as("%s", entity).hasStackTraceContaining("cannot name a lock or key");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"joined", "toD", "key"})
+    void aTextThatOnlyLooksLikeAnObjectWarnsOnce(String way) throws Exception {
+        start();
+
+        for (String id : List.of("ann.Lee@cafe", "bob.Lee@cafe")) {
+            assertThat(send(way, id).getException()).isNull();
+        }
 
         assertThat(log.text()).containsOnlyOnce("excludes nobody");
     }
+
+    /** An entity as most people write it. */
+    private static final class Order {}
 
     /** A composite key as JPA needs it. */
     private static final class OrderId {

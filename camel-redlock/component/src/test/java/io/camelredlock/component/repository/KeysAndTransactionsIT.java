@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.repository;
 
+import io.camelredlock.component.LockNotAcquiredException;
 import static io.camelredlock.component.repository.IdempotentConsumerIT.once;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -131,7 +132,7 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
     }
 
     @Test
-    void aTransactionThatWaitsForAKeyReleasesTheLockThatItsWorkerNeeds() throws Exception {
+    void aTransactionThatWaitsForAKeyKeepsTheLockThatItsWorkerNeeds() throws Exception {
         a.once.setTimeout(30_000L);
         a.start(r -> r.from("direct:in")
                 .choice()
@@ -140,7 +141,7 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
                 .otherwise()
                 .idempotentConsumer(r.body(), a.once)
                 .process(journal.step("a")));
-        b.start(r -> once(r).process(journal.step("b has the key")).to("redlock:stock?timeout=60s"));
+        b.start(r -> once(r).process(journal.step("b has the key")).to("redlock:stock?timeout=2s"));
 
         CompletableFuture<Exchange> worker = new TransactionTemplate(transactions).execute(status -> {
             assertThat(a.send("lock").getException()).isNull();
@@ -150,8 +151,8 @@ final class KeysAndTransactionsIT extends TwoOnceMembers {
             return working;
         });
 
-        assertThat(Objects.requireNonNull(worker).get().getException()).isNull();
-        assertThat(journal.has("a")).isFalse();
+        assertThat(Objects.requireNonNull(worker).get().getException()).isInstanceOf(LockNotAcquiredException.class);
+        assertThat(journal.has("a")).isTrue();
     }
 
     /** Without a name, Camel takes the bean PROPAGATION_REQUIRED, whatever its propagation. */

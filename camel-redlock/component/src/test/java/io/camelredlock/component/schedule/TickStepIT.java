@@ -74,9 +74,9 @@ final class TickStepIT extends TwoTickingContexts {
     }
 
     @Test
-    void aTransactionThatStandsByReleasesTheLocksThatItKeeps() throws Exception {
+    void aTransactionThatStandsByKeepsTheLocksThatItKeeps() throws Exception {
         startBoth(r -> {
-            r.from("direct:lock").to("redlock:" + name + "-row?timeout=5m");
+            r.from("direct:lock").to("redlock:" + name + "-row?timeout=3s");
             r.from("direct:tick").to(step).process(longWork()).to("direct:lock");
         });
         CompletableFuture<Exchange> worker = fire(first, 60_000);
@@ -89,8 +89,29 @@ final class TickStepIT extends TwoTickingContexts {
                     second.template().sendBodyAndHeader("direct:tick", "", "scheduledFireTime", 60_000);
                 });
 
-        assertThat(ended(worker).getException()).isNull();
+        assertThat(ended(worker).getException()).isInstanceOf(LockNotAcquiredException.class);
     }
+
+    @Test
+    void aTransactionKeepsItsTickWhileItWaitsForAnotherAndFailsWithBothNames() throws Exception {
+        second.component().getConfiguration().setTimeout(1_000L);
+        startBoth(r -> {
+            r.from("direct:tick").to(step).process(longWork());
+            r.from("direct:earlier").to("redlock:earlier-" + name + "?operation=oncePerTick");
+        });
+        CompletableFuture<Exchange> worker = fire(first, 60_000);
+        soon().until(() -> work.has("60000 begins"));
+
+        new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+                .executeWithoutResult(open -> {
+                    second.send("direct:earlier", Map.of("scheduledFireTime", 60_000));
+
+                    assertThat(second.send("direct:tick", Map.of("scheduledFireTime", 60_000)).getException())
+                            .hasMessageContainingAll("[" + name + "]", "[earlier-" + name + "]");
+                    assertThat(second.isHeld("earlier-" + name)).isTrue();
+ });
+ assertThat(worker).isNotDone();
+ }
 
     @Test
     void aMarkFarInTheFutureDropsTicksWhereasMinutesOfDifferenceDoNot() throws Exception {

@@ -38,49 +38,12 @@ final class FindingsLogTest extends WithoutRedis {
     @RegisterExtension
     final CapturedLog log = new CapturedLog();
 
-    @ParameterizedTest
-    @CsvSource({
-        "true, master, 1",
-        "true, step, 1",
-        "true, policy, 0",
-        "true, none, 0",
-        "false, master, 0",
-        "false, step, 0"
-    })
-    void pooledExchangesGetOneLineForAContext(boolean pools, String feature, int warnings) throws Exception {
-        if (pools) {
-            context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
-            context.getCamelContextExtension().setProcessorExchangeFactory(new PooledProcessorExchangeFactory());
-        }
-        RedlockClusterService service = new RedlockClusterService();
-        service.setNodes(DeadNodes.dead(1));
-        service.setKeyPrefix("redlock:");
-        context.addService(service);
-        RedlockPolicy policy = new RedlockPolicy();
-        policy.setResource("a");
-
-        outlineOf(r -> List.of("direct:one", "direct:two").forEach(from -> {
-            switch (feature) {
-                case "master" -> r.from("master:n:" + from).log("work");
-                case "step" -> r.from(from).split(r.body()).to("redlock:a");
-                case "policy" -> r.from(from).policy(policy).log("work");
-                default -> r.from(from).log("work");
-            }
-        }));
-
-        assertThat(log.text().lines().filter(line -> line.contains("runs with pooled exchanges")))
-                .hasSize(warnings);
-        assertThat(Findings.of(context))
-                .filteredOn(found -> found.endsWith(":pooled-exchanges"))
-                .hasSize(2 * warnings);
-    }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
                 "outline.RouteOutlines | Route 'sorted' sorts its files, but a lock | files-overtake",
-                "outline.PooledExchangesWarning | Route 'sorted' runs with pooled exchanges. | pooled-exchanges",
                 "outline.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
                 "outline.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
                 "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | move-failed",
@@ -88,7 +51,6 @@ final class FindingsLogTest extends WithoutRedis {
             })
     void aLineKeepsItsLoggerLevelAndOpeningWords(String logger, String opening, String id, @TempDir Path inbox)
             throws Exception {
-        context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
         startStandingStill(r -> {
             r.from("file:" + inbox + "?sortBy=file:name&moveFailed=bad")
                     .routeId("sorted")

@@ -75,7 +75,7 @@ final class StartWarningsTest extends WithoutRedis {
 
     @Test
     void namesTheStepsThatDropAnExchangeWithItsLease() throws Exception {
-        context.getCamelContextExtension().setProcessorExchangeFactory(new PooledProcessorExchangeFactory());
+        
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("a");
         outlineOf(r -> {
@@ -88,7 +88,6 @@ final class StartWarningsTest extends WithoutRedis {
                     .idempotentConsumer(r.body(), new RedlockIdempotentRepository("a"))
                     .to("seda:a?discardWhenFull=true");
             route.apply("purged").to("redlock:a").to("seda:b?purgeWhenStopping=true");
-            route.apply("pooled").to("redlock:a").split(r.body()).log("part");
             route.apply("sorted").resequence(r.body()).to("redlock:b").to("seda:c");
             route.apply("duplicates")
                     .to("redlock:a")
@@ -101,7 +100,7 @@ final class StartWarningsTest extends WithoutRedis {
         assertThat(context.getRoutes())
                 .map(Route::getRouteId)
                 .filteredOn(id -> StartWarnings.of(outlineOf(id)).toString().contains("Camel never completes"))
-                .containsExactlyInAnyOrder("batch", "stream", "full", "purged", "pooled");
+                .containsExactlyInAnyOrder("batch", "stream", "full", "purged");
     }
 
     /** Each shape has a route that keeps its lease until the risky step, and a similar one that does not. */
