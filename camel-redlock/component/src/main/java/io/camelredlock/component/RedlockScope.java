@@ -5,6 +5,6 @@ package io.camelredlock.component;
 public enum RedlockScope {
     /** Until a step releases it or the exchange completes. */
     exchange,
-    /** Until a step releases it or maxHold has passed, even if the exchange has completed. */
+    /** Until a step releases it or maxHold ends it, even if the exchange has completed. */
     manual
 }

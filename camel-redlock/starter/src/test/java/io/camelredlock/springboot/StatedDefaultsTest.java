@@ -29,21 +29,12 @@ final class StatedDefaultsTest {
         assertThat(page("start/" + name)).contains("for the first " + seconds + " s");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"start/first-lock", "guides/order-lock", "operate/production"})
-    void thePagesOnLocksSayWhenOneEnds(String name) throws Exception {
-        String ofAnnotation = (String) WithLock.class.getMethod("maxHold").getDefaultValue();
+    @Test
+    void theGuideOnLocksSaysWhenOneWithoutWorkEnds() throws Exception {
         try (var camel = new DefaultCamelContext()) {
-            List<Duration> defaults = List.of(
-                    new RedlockConfigurationConfigurer().duration("maxHold", ofAnnotation),
-                    Duration.ofMillis(new RedlockPolicy().getMaxHold()),
-                    Duration.ofMillis(camel.getEndpoint("redlock:a", RedlockEndpoint.class)
-                            .getMaxHold()));
+            Duration limit = Duration.ofMillis(camel.getEndpoint("redlock:a", RedlockEndpoint.class).getMaxHold());
 
-            assertThat(page(name))
-                    .contains(defaults.stream()
-                            .map(time -> "ends after " + time.toMinutes() + " minutes")
-                            .toList());
+            assertThat(page("guides/order-lock")).contains("ends after " + limit.toMinutes() + " minutes in a queue");
         }
     }
 

@@ -96,7 +96,7 @@ final class RunNowIT {
             new RedlockAdmin(camel, null, user).runAgain("sales");
         }
 
-        @WithLock(value = "sales", maxHold = "6h")
+        @WithLock("sales")
         public void runNow() {
             report.write();
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
+import io.camelredlock.core.Resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -115,10 +116,34 @@ final class StopAndWarningsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"use", "lock", "acquire", "once"})
-    void theFirstReleaseInAWritingTransactionWarns(String way, CapturedOutput log) {
+    @ValueSource(booleans = {false, true})
+    void javaCallsEndWithTheirTransaction(boolean hasOwnEngine) {
+        shop = new Shop(nodes, hasOwnEngine ? List.of(OwnEngine.class) : List.of());
+        Once keys = new Once(shop.other, "orders");
+
+        shop.inTransaction(() -> {
+            List.of("use", "lock", "once").forEach(way -> shop.under(way, way, () -> {}));
+            assertThat(List.of("use", "lock")).allMatch(id -> shop.key(id).isPresent());
+            assertThat(keys.isDone("once")).isFalse();
+        });
+        assertThat(List.of("use", "lock")).allMatch(id -> shop.key(id).isEmpty());
+        assertThat(keys.isDone("once")).isTrue();
+
+        assertThatThrownBy(() -> shop.inTransaction(() -> {
+                    shop.under("once", "undone", () -> {});
+                    shop.under("use", "lost", () -> shop.write("lost"));
+                    shop.other.forceRelease(Resource.lock("order-lost"));
+                    shop.redlock.admin().leases().forEach(held -> held.lease().verify());
+                }))
+                .isInstanceOf(LeaseLostException.class);
+        assertThat(shop.rows("lost")).isZero();
+        assertThat(keys.isDone("undone")).isFalse();
+    }
+
+    @Test
+    void theFirstReleaseOfAPlainLeaseInAWritingTransactionWarns(CapturedOutput log) {
         shop = new Shop(nodes, List.of());
-        Runnable call = () -> shop.under(way, UUID.randomUUID().toString(), () -> {});
+        Runnable call = () -> shop.under("acquire", UUID.randomUUID().toString(), () -> {});
         TransactionTemplate readOnly = new TransactionTemplate(shop.manager);
         readOnly.setReadOnly(true);
         call.run();

@@ -33,14 +33,17 @@ public final class CurrentTransaction {
                 || (HAS_JTA && JtaTransactions.of(exchange.getContext()).isOpen());
     }
 
-    /**
-     * Whether this thread is in a transaction that may write. A context that has not started may lack its JTA manager.
-     */
-    public static boolean mayWrite(CamelContext context) {
+    /** Whether this thread is in a transaction that is not read-only. A context that has not started may lack its JTA manager. */
+    public static boolean isWritable(CamelContext context) {
         if (HAS_SPRING && SpringTransactions.isActive()) {
-            return SpringTransactions.mayWrite();
+            return !SpringTransactions.isReadOnly();
         }
         return HAS_JTA && context.isStarted() && JtaTransactions.of(context).isOpen();
+    }
+
+    /** Whether such a transaction has yet to commit. It guesses, so only a warning may depend on it. */
+    public static boolean mayWrite(CamelContext context) {
+        return isWritable(context) && !(HAS_SPRING && SpringTransactions.isInAfterCommit());
     }
 
     /** Returns the open transaction. Null if there is none, or if nothing will report its end. */
