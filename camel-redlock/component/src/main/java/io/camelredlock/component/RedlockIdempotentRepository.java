@@ -184,7 +184,9 @@ public class RedlockIdempotentRepository extends ServiceSupport
         RepositorySettings settings = new RepositorySettings(
                 context.resolvePropertyPlaceholders(name),
                 retention,
-                maxHold, isMaxHoldSet, timeout == null ? maxHold : timeout,
+                maxHold,
+                isMaxHoldSet,
+                timeout == null ? maxHold : timeout,
                 markAfterBlock);
         RedlockComponent redlock =
                 context.getComponent(context.resolvePropertyPlaceholders(component), RedlockComponent.class);

@@ -4,15 +4,12 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockConfiguration;
-import io.camelredlock.component.RedlockConfigurationConfigurer;
 import io.camelredlock.component.RedlockEndpoint;
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.core.RedlockOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +29,8 @@ final class StatedDefaultsTest {
     @Test
     void theGuideOnLocksSaysWhenOneWithoutWorkEnds() throws Exception {
         try (var camel = new DefaultCamelContext()) {
-            Duration limit = Duration.ofMillis(camel.getEndpoint("redlock:a", RedlockEndpoint.class).getMaxHold());
+            Duration limit = Duration.ofMillis(
+                    camel.getEndpoint("redlock:a", RedlockEndpoint.class).getMaxHold());
 
             assertThat(page("guides/order-lock")).contains("ends after " + limit.toMinutes() + " minutes in a queue");
         }

@@ -73,7 +73,6 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
         };
     }
 
-
     /** Whether this is the exception with which the manual keeps the entrant out. */
     boolean isRefusal(Exception thrown) {
         return switch (entering) {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.findings;
 
-import io.camelredlock.component.internal.findings.RouteFindings;
-import io.camelredlock.component.RedlockAdmin;
 import static org.apache.camel.builder.AggregationStrategies.groupedBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +12,7 @@ import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.core.RedlockException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -147,14 +146,8 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
 
     @Test
     void twoSchedulersHaveStepsOfOneName() throws Exception {
-        RedlockComponent other = new RedlockComponent();
-        RedlockClusterService elsewhere = new RedlockClusterService();
-        elsewhere.setNodes(DeadNodes.dead(2));
-        elsewhere.setKeyPrefix("redlock:");
-        elsewhere.setCamelContext(member.context);
-        other.setClusterService(elsewhere);
-        member.context.addComponent("other", other);
- acknowledgeSharedName("calls", "copy", "label-1", "label-2", "original");
+        addOtherComponent();
+        acknowledgeSharedName("calls", "copy", "label-1", "label-2", "original");
 
         assertThat(findingsOf(r -> {
                     r.from("quartz:sales?cron=0+0+3+*+*+?").routeId("original").to("redlock:report" + TICK);
@@ -184,8 +177,7 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
                     r.from("direct:by-hand").to("redlock:by-hand" + TICK);
                 }))
                 .isEmpty();
-        assertThat(RouteFindings.of(member.context).list(true).orElseThrow())
-                .map(found -> found.routeId() + ":" + found.id())
+        assertThat(acknowledged())
                 .isEqualTo(each("shared-job-name", "calls", "copy", "label-1", "label-2", "original"));
     }
 
@@ -202,9 +194,27 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
         assertThat(Findings.of(member.context)).isEmpty();
     }
 
+    private List<String> acknowledged() {
+        return RouteFindings.of(member.context).list(true).orElseThrow().stream()
+                .map(found -> found.routeId() + ":" + found.id())
+                .toList();
+    }
+
+    private void addOtherComponent() {
+        RedlockComponent other = new RedlockComponent();
+        RedlockClusterService elsewhere = new RedlockClusterService();
+        elsewhere.setNodes(DeadNodes.dead(2));
+        elsewhere.setKeyPrefix("redlock:");
+        elsewhere.setCamelContext(member.context);
+        other.setClusterService(elsewhere);
+        member.context.addComponent("other", other);
+    }
+
     private void acknowledgeSharedName(String... routes) {
         for (String id : routes) {
-            member.context.getPropertiesComponent().addInitialProperty("camel.redlock.acknowledged." + id, "shared-job-name");
+            member.context
+                    .getPropertiesComponent()
+                    .addInitialProperty("camel.redlock.acknowledged." + id, "shared-job-name");
         }
     }
 

@@ -33,7 +33,12 @@ final class StartRefusalsTest extends RoutesAtRest {
                     switch (place) {
                         case "step" -> r.from("direct:a").to(text);
                         case "policy" -> r.from("direct:a").policy(policy(text)).log("locked");
-                        default -> r.from("direct:a").onException(Exception.class).to(text).end().log("work");
+                        default ->
+                            r.from("direct:a")
+                                    .onException(Exception.class)
+                                    .to(text)
+                                    .end()
+                                    .log("work");
                     }
                 }))
                 .hasStackTraceContaining(fix);
@@ -90,7 +95,8 @@ final class StartRefusalsTest extends RoutesAtRest {
     void aLaterRouteWithTheJobOfAnotherIsRefused() throws Exception {
         start(r -> r.from("timer:a?delay=600000").to(TICK));
 
-        assertThatThrownBy(() -> member.route(TestRoutes.of(r -> r.from("timer:b?delay=600000").routeId("later").to(TICK))))
+        assertThatThrownBy(() -> member.route(TestRoutes.of(
+                        r -> r.from("timer:b?delay=600000").routeId("later").to(TICK))))
                 .hasStackTraceContaining("camel.redlock.acknowledged.later=shared-job-name");
     }
 

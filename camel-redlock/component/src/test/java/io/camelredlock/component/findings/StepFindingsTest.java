@@ -4,7 +4,6 @@ package io.camelredlock.component.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockLeadershipPolicy;
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestRoutes;
 import java.time.Duration;
@@ -28,7 +27,6 @@ final class StepFindingsTest extends RoutesAtRest {
 
     private static final String WAITS = "?waitForTaskToComplete=Always&timeout=0";
     private static final String TICK = "?operation=oncePerTick&period=24h&lockName=daily-${body}";
-
 
     @Test
     void aPollerIgnoresTheRollbackMarkOfAHandler() throws Exception {

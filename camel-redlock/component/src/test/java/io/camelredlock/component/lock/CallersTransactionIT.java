@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.lock;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockIdempotentRepository;
@@ -16,8 +15,6 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.testkit.RedisNodes;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +78,8 @@ class CallersTransactionIT extends OneLockContext {
                 Work first = call(route, a);
                 assertThat(first.thread()).isSameAs(Thread.currentThread());
                 call(route, b);
-                assertThat(List.of(call(route, a), call("part", a), call("step", a), call("long", a))).containsOnly(first);
+                assertThat(List.of(call(route, a), call("part", a), call("step", a), call("long", a)))
+                        .containsOnly(first);
                 assertThat(first.lease().isValid()).isTrue();
                 if (rollBack) {
                     transaction.setRollbackOnly();
@@ -133,14 +131,15 @@ class CallersTransactionIT extends OneLockContext {
         assertThat(locks.template().requestBody("direct:key", b)).isInstanceOf(Work.class);
     }
 
-
     @ParameterizedTest
     @ValueSource(strings = {"parallel", "request", "permit"})
     void aCallThatCannotReenterAKeptLockIsRefused(String route) {
         inTransaction(() -> {
             Work first = call("step", a);
 
-            assertThatThrownBy(() -> call(route, a)).rootCause().hasMessageContaining("a transaction keeps [" + a + "]");
+            assertThatThrownBy(() -> call(route, a))
+                    .rootCause()
+                    .hasMessageContaining("a transaction keeps [" + a + "]");
             assertThat(first.lease().isValid()).isTrue();
         });
         locks.awaitFree(a);

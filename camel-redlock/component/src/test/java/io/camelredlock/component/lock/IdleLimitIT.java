@@ -16,15 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.component.seda.SedaEndpoint;
-import org.apache.camel.support.DefaultExchange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,12 +66,15 @@ final class IdleLimitIT extends OneLockContext {
             locks.component().redlock().admin().leases().stream()
                     .map(LeaseReport::lease)
                     .forEach(lease -> leases.putIfAbsent(lease.resources().get(0), lease));
-            return ENDING.stream().allMatch(name -> !of(name).isEmpty() && !of(name).get(0).isValid())
-                    
+            return ENDING.stream()
+                            .allMatch(name ->
+                                    !of(name).isEmpty() && !of(name).get(0).isValid())
                     && log.text().split("by exchange \\S+ of route 'step'", -1).length > 2;
         });
 
-        assertThat(WORKING).allSatisfy(name -> assertThat(of(name)).as(name).singleElement().matches(Lease::isValid));
+        assertThat(WORKING)
+                .allSatisfy(
+                        name -> assertThat(of(name)).as(name).singleElement().matches(Lease::isValid));
         assertThat(of("first.txt")).hasSize(2).allMatch(Lease::isValid);
         assertThat(ENDING)
                 .allSatisfy(name -> assertThat(of(name).get(0).loss().map(Loss::reason))
@@ -95,7 +94,10 @@ final class IdleLimitIT extends OneLockContext {
         r.from("direct:step").routeId("step").to(lock("step")).process(work);
         r.from("direct:permit").to(lock("permit?permits=2")).process(work);
         r.from("direct:policy").policy(policy).process(work);
-        r.from("direct:key").idempotentConsumer(r.constant("key")).idempotentRepository("keys").process(work);
+        r.from("direct:key")
+                .idempotentConsumer(r.constant("key"))
+                .idempotentRepository("keys")
+                .process(work);
         r.from("direct:queued").to(lock("queued")).to("seda:work");
         r.from("seda:work").process(work);
         r.from("direct:sender").to(lock("sender")).to("seda:note").process(work);
@@ -123,7 +125,9 @@ final class IdleLimitIT extends OneLockContext {
         r.from("direct:manual").to(lock("manual?scope=manual"));
         r.from("direct:late-copy").process(exchange -> exchange.setProperty("copy", exchange.copy()));
         r.from("direct:copy").to(lock("late-copy"));
-        r.from("direct:chosen").to("redlock:chosen?maxHold=" + LIMIT_MILLIS + "ms").process(work);
+        r.from("direct:chosen")
+                .to("redlock:chosen?maxHold=" + LIMIT_MILLIS + "ms")
+                .process(work);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The leases show what has become of each exchange.
@@ -134,10 +138,12 @@ final class IdleLimitIT extends OneLockContext {
             locks.template().sendBody("direct:" + route, "");
         }
         locks.template().send("direct:copy", locks.send("direct:late-copy").getProperty("copy", Exchange.class));
-        for (String route : List.of("step", "permit", "policy", "key", "sender", "redelivered", "manual-at-work", "chosen")) {
+        for (String route :
+                List.of("step", "permit", "policy", "key", "sender", "redelivered", "manual-at-work", "chosen")) {
             new Thread(() -> locks.template().send("direct:" + route, exchange -> {})).start();
         }
-        new Thread(() -> new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+        new Thread(() -> new TransactionTemplate(
+                                new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
                         .executeWithoutResult(transaction -> {
                             locks.send("direct:kept");
                             await().forever().until(() -> workMayEnd.getCount() == 0);

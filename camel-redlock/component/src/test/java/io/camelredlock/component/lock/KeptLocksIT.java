@@ -10,7 +10,6 @@ import io.camelredlock.component.fixture.Narayana;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.component.internal.options.CapturedLog;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import jakarta.persistence.EntityManagerFactory;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +41,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Isolated
 @Tag("camel-contract")
 class KeptLocksIT extends OneLockContext {
-
 
     @RegisterExtension
     final CapturedLog log = new CapturedLog();
@@ -150,8 +147,6 @@ class KeptLocksIT extends OneLockContext {
         assertThat(valid).containsExactly(true, true, false, false);
         assertThat(leases.get(1)).isSameAs(leases.get(0));
     }
-
-
 
     @Test
     void aSlowAfterCommitKeepsTheLock() {

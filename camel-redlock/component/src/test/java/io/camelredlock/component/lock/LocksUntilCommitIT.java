@@ -89,7 +89,7 @@ final class LocksUntilCommitIT extends OneLockContext {
     private void routes(RouteBuilder r) {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("${header.name}");
- policy.setSeparator(",");
+        policy.setSeparator(",");
         String step = "redlock:accounts?separator=,&lockName=${header.name}";
         r.from("direct:step").to(step, "direct:work");
         r.from("direct:policy").policy(policy).to("direct:work");
@@ -113,7 +113,18 @@ final class LocksUntilCommitIT extends OneLockContext {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"step", "policy", "part", "shared-part", "sender", "released-in-queue", "threads", "minHold", "use", "lock"})
+            strings = {
+                "step",
+                "policy",
+                "part",
+                "shared-part",
+                "sender",
+                "released-in-queue",
+                "threads",
+                "minHold",
+                "use",
+                "lock"
+            })
     void aLockOutlastsTheWaitForASecondOneAndFurtherCalls(String way) throws Exception {
         start(locks, rival);
         Lease taken = locks.heldByOther(journal);
@@ -215,7 +226,8 @@ final class LocksUntilCommitIT extends OneLockContext {
     @ParameterizedTest
     @ValueSource(strings = {"step", "policy", "lock", "once"})
     void oppositeOrdersFailWithBothNames(String way) throws Exception {
-        List.of(locks, rival).forEach(member -> member.component().getConfiguration().setTimeout(2_000L));
+        List.of(locks, rival)
+                .forEach(member -> member.component().getConfiguration().setTimeout(2_000L));
         start(locks, rival);
         work = () -> {};
         CyclicBarrier haveFirstLock = new CyclicBarrier(2);
@@ -245,7 +257,10 @@ final class LocksUntilCommitIT extends OneLockContext {
                     throw new IllegalStateException("on purpose");
                 }))
                 .hasMessage("on purpose");
-        inTransaction(() -> run(locks, "once", account) && run(locks, "once", account));
+        inTransaction(() -> {
+            run(locks, "once", account);
+            return run(locks, "once", account);
+        });
         run(locks, "once", account);
 
         assertThat(reads).hasValue(2);
@@ -256,7 +271,9 @@ final class LocksUntilCommitIT extends OneLockContext {
     private boolean run(LockContext member, String way, String... names) throws Exception {
         Redlock engine = member.component().redlock();
         switch (way) {
-            case "use" -> engine.use(engine.request(names), (lease, signal) -> workUnder(lease)).orElseThrow();
+            case "use" ->
+                assertThat(engine.use(engine.request(names), (lease, signal) -> workUnder(lease)))
+                        .isPresent();
             case "once" -> new Once(engine, "deposits").run(names[0], (lease, signal) -> workUnder(lease));
             case "lock" -> {
                 Lock lock = engine.lock(names[0]);

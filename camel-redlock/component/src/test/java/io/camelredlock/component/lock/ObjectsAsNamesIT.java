@@ -111,8 +111,15 @@ final class ObjectsAsNamesIT extends OneLockContext {
     void suchAValueThatCamelHasMadeTextIsRefusedToo(String way) throws Exception {
         start();
 
-        for (Object entity : List.of(new Object(), new Order(), "id" + Order.class.getName() + "@1b6d3586", "[B@1b6d3586", "[Ljava.lang.String;@1b6d3586")) {
-            assertThat(send(way, entity).getException()).as("%s", entity).hasStackTraceContaining("cannot name a lock or key");
+        for (Object entity : List.of(
+                new Object(),
+                new Order(),
+                "id" + Order.class.getName() + "@1b6d3586",
+                "[B@1b6d3586",
+                "[Ljava.lang.String;@1b6d3586")) {
+            assertThat(send(way, entity).getException())
+                    .as("%s", entity)
+                    .hasStackTraceContaining("cannot name a lock or key");
         }
     }
 

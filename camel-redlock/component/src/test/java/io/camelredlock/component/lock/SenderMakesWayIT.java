@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.lock;
 
-import static org.awaitility.Awaitility.await;
-import java.time.Duration;
-import io.camelredlock.core.recipes.Once;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.internal.work.ExchangeLocks;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.recipes.Once;
 import io.camelredlock.core.recipes.Permits;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -145,7 +145,7 @@ final class SenderMakesWayIT extends SendingRoutes {
 
     /** Holds the other lock and its permits until the sender waits for them. */
     private void contend(Runnable sender) throws Exception {
-        
+
         CompletableFuture<?> sending;
         try (Lease taken = engine().acquire(
                         engine().request(other, other + "#2").timeout(PATIENCE).autoExtend(true))

@@ -8,8 +8,6 @@ import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.core.LeaseLostException;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.camel.Exchange;
-import org.apache.camel.impl.engine.PooledExchangeFactory;
-import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,7 +98,6 @@ final class SenderShareIT extends SendingRoutes {
 
         assertStory("held", "free");
     }
-
 
     @Test
     void theCommitLeavesTheLeaseToTheQueue() throws Exception {

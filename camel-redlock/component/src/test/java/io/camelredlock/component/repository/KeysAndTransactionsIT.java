@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.repository;
 
-import io.camelredlock.component.LockNotAcquiredException;
 import static io.camelredlock.component.repository.IdempotentConsumerIT.once;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.core.Marks;
 import java.io.IOException;

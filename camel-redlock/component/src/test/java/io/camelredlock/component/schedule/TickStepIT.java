@@ -106,12 +106,13 @@ final class TickStepIT extends TwoTickingContexts {
                 .executeWithoutResult(open -> {
                     second.send("direct:earlier", Map.of("scheduledFireTime", 60_000));
 
-                    assertThat(second.send("direct:tick", Map.of("scheduledFireTime", 60_000)).getException())
+                    assertThat(second.send("direct:tick", Map.of("scheduledFireTime", 60_000))
+                                    .getException())
                             .hasMessageContainingAll("[" + name + "]", "[earlier-" + name + "]");
                     assertThat(second.isHeld("earlier-" + name)).isTrue();
- });
- assertThat(worker).isNotDone();
- }
+                });
+        assertThat(worker).isNotDone();
+    }
 
     @Test
     void aMarkFarInTheFutureDropsTicksWhereasMinutesOfDifferenceDoNot() throws Exception {

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Predicate;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 
@@ -59,7 +58,7 @@ final class Referee {
             judgeEffects(round.effects.committed(played));
             ledger.check(!ledger.endedBeforeCommit, "the lease ended before the commit");
 
-    ledger.check(!played.rollsBackLate() || ledger.hasRolledBackLate.get(), "the rollback did not happen");
+            ledger.check(!played.rollsBackLate() || ledger.hasRolledBackLate.get(), "the rollback did not happen");
         } catch (Exception broken) {
             ledger.faults.add(broken.toString());
             deliveries.forEach((number, sent) -> ledger.faults.add("delivery " + number + " " + stateOf(sent)));

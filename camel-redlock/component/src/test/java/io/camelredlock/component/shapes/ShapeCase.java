@@ -117,7 +117,6 @@ record ShapeCase(Feature feature, Shape shape, boolean inside, Nesting nesting, 
         return ending == Ending.ROLLBACK && (nesting == Nesting.TRANSACTION || shape.has(Trait.TRANSACTION));
     }
 
-
     String entry() {
         return "direct:" + name() + "-0";
     }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.lock;
 
-import io.camelredlock.core.Resource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.recipes.Once;
 import io.camelredlock.testkit.RedisNodes;
 import java.util.List;

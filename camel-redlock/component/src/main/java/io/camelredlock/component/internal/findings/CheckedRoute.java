@@ -55,10 +55,10 @@ final class CheckedRoute {
     }
 
     boolean isAdded() {
- return isAdded.get();
-}
+        return isAdded.get();
+    }
 
- void forgetRisks() {
+    void forgetRisks() {
         risks = new AtomicReference<>();
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.repository;
 
-import java.util.function.Supplier;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
@@ -10,6 +9,7 @@ import java.io.File;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Expression;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.repository;
 
-import java.util.Optional;
 import io.camelredlock.component.internal.steps.IdempotentConsumerStep;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.component.internal.work.WorkEnd;
 import io.camelredlock.core.recipes.Once;
+import java.util.Optional;
 import org.apache.camel.Exchange;
 import org.apache.camel.spi.UnitOfWork;
 import org.apache.camel.support.ExchangeHelper;

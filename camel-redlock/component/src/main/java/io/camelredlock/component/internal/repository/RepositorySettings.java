@@ -7,7 +7,8 @@ import io.camelredlock.core.recipes.Once;
 import java.time.Duration;
 
 /** The options of an idempotent repository. Durations are in milliseconds. */
-public record RepositorySettings(String name, long retention, long maxHold, boolean hasChosenMaxHold, long timeout, boolean markAfterBlock) {
+public record RepositorySettings(
+        String name, long retention, long maxHold, boolean hasChosenMaxHold, long timeout, boolean markAfterBlock) {
 
     public static final long DEFAULT_MAX_HOLD = 3_600_000;
 

@@ -33,7 +33,10 @@ public final class CurrentTransaction {
                 || (HAS_JTA && JtaTransactions.of(exchange.getContext()).isOpen());
     }
 
-    /** Whether this thread is in a transaction that is not read-only. A context that has not started may lack its JTA manager. */
+    /**
+     * Whether this thread is in a transaction that is not read-only. A context that has not started may lack its JTA
+     * manager.
+     */
     public static boolean isWritable(CamelContext context) {
         if (HAS_SPRING && SpringTransactions.isActive()) {
             return !SpringTransactions.isReadOnly();

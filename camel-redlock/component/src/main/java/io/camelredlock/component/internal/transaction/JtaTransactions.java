@@ -75,8 +75,8 @@ final class JtaTransactions {
         Synchronization reporter = new Synchronization() {
             @Override
             public void beforeCompletion() {
- transaction.runChecks();
- }
+                transaction.runChecks();
+            }
 
             @Override
             public void afterCompletion(int status) {

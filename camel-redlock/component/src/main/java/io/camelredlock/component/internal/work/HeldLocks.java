@@ -23,7 +23,8 @@ public final class HeldLocks {
         }
         List<String> names = new ArrayList<>(kept == null ? List.of() : kept.someNames());
         of(exchange).forEach(lock -> names.addAll(lock.names()));
-        SenderShares.heldUpBy(exchange).forEach(share -> names.addAll(share.lock().names()));
+        SenderShares.heldUpBy(exchange)
+                .forEach(share -> names.addAll(share.lock().names()));
         return names.stream().distinct().toList();
     }
 

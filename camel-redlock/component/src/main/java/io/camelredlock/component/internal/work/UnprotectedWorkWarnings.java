@@ -4,28 +4,25 @@ package io.camelredlock.component.internal.work;
 import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.Lease;
 import java.util.Collections;
-import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
-import org.apache.camel.Route;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Warns when a lock stops protecting work that still runs, because its holder has stopped waiting for a copy. No
  * exchange fails for that, so the application would not notice otherwise. Thread-safe.
-
-    */
+ *
+ */
 final class UnprotectedWorkWarnings {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnprotectedWorkWarnings.class);
-    private static final Set<CamelContext> OF_DESERTION = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    private static final Set<CamelContext> OF_DESERTION =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     private UnprotectedWorkWarnings() {}
-
 
     static void holderStopsWaiting(Exchange entrant, Lease lease) {
         if (OF_DESERTION.add(entrant.getContext())) {
@@ -38,5 +35,4 @@ final class UnprotectedWorkWarnings {
                     entrant.getExchangeId());
         }
     }
-
 }

@@ -34,8 +34,9 @@
  * turns. {@code LockReleaseRule} decides when: at a release step, after a block, or at the end of the exchange. It
  * orders the release itself, tells the step or block in the package {@code lock} that it is due, or leaves it to {@code
  * KeptLocks} or to the last {@code SenderShare}. Two releases bypass that rule: that of a manual lock whose last entry
- * ends with its route or exchange, and that of a lock whose shares outlast a chosen {@code maxHold}. {@code ReleaseThrottle}
- * paces the releases of a large batch. {@code HeldLocks} finds the locks that stay held while an exchange waits.
+ * ends with its route or exchange, and that of a lock whose shares outlast a chosen {@code maxHold}. {@code
+ * ReleaseThrottle} paces the releases of a large batch. {@code HeldLocks} finds the locks that stay held while an
+ * exchange waits.
  *
  * <p>Ticks and keys also need the outcome of their work, which {@code WorkEnd} and {@code WorkEndStateMachine} find.
  * The classes that are named after warnings only log.

@@ -27,7 +27,20 @@ final class CamelVersionCheckTest {
     final CapturedLog log = new CapturedLog();
 
     @ParameterizedTest
-    @CsvSource({"4.8.0, 0", "4.22.99, 0", "'', 0", "4.23.0-SNAPSHOT, 1", "4.100.0, 1", "5.0.0.redhat-00001, 1", "4.14.0, 1", "4.14.1.redhat-00001, 1", "4.14.2, 0", "4.14.10, 0", "4.15.0, 1", "4.16.0, 0"})
+    @CsvSource({
+        "4.8.0, 0",
+        "4.22.99, 0",
+        "'', 0",
+        "4.23.0-SNAPSHOT, 1",
+        "4.100.0, 1",
+        "5.0.0.redhat-00001, 1",
+        "4.14.0, 1",
+        "4.14.1.redhat-00001, 1",
+        "4.14.2, 0",
+        "4.14.10, 0",
+        "4.15.0, 1",
+        "4.16.0, 0"
+    })
     void twoEnginesWarnOnceOfANewerMinorVersionAndOfOneThatHangs(String version, int warnings) throws Exception {
         try (CamelContext context = new DefaultCamelContext() {
             @Override

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockIdempotentRepository;
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.WithoutRedis;
@@ -17,8 +16,6 @@ import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.properties.PropertiesComponent;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
-import org.apache.camel.impl.engine.PooledExchangeFactory;
-import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.spi.PropertiesSource;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +34,6 @@ final class FindingsLogTest extends WithoutRedis {
 
     @RegisterExtension
     final CapturedLog log = new CapturedLog();
-
 
     @ParameterizedTest
     @CsvSource(

@@ -21,7 +21,6 @@ import org.apache.camel.component.cron.CronComponent;
 import org.apache.camel.component.cron.SpringCronEndpoint;
 import org.apache.camel.component.seda.SedaComponent;
 import org.apache.camel.component.seda.SedaEndpoint;
-import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
 import org.apache.camel.model.ChoiceDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
@@ -75,7 +74,7 @@ final class StartWarningsTest extends WithoutRedis {
 
     @Test
     void namesTheStepsThatDropAnExchangeWithItsLease() throws Exception {
-        
+
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("a");
         outlineOf(r -> {

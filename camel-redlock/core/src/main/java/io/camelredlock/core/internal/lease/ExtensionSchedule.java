@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import java.util.Optional;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.time.ResettableTimer;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -138,7 +138,9 @@ final class ExtensionSchedule {
         long now = timers.nowNotAhead();
         holdUntil += present.isPresent() ? now - lastLook : 0;
         lastLook = now;
-        if (present.isPresent() && now - lastReport >= Math.min(REPORT_NANOS, lease.request().maxHold().toNanos())) {
+        if (present.isPresent()
+                && now - lastReport
+                        >= Math.min(REPORT_NANOS, lease.request().maxHold().toNanos())) {
             lastReport = now;
             LOG.warn(
                     "The lease on {} has been held for {} s by {}, and lasts as long as that work. If the work hangs, end"
@@ -167,8 +169,7 @@ final class ExtensionSchedule {
                                     + " is still running. If the work needs longer, raise the option maxHold."
                             : "The lease on {} will end in {} ms, when it has been held without running work for maxHold ({}"
                                     + " ms), as in a queue. If its work begins later than that, raise the option maxHold.",
-
-    request.resources(),
+                    request.resources(),
                     Math.max(0, holdUntil - timers.nowNotAhead()) / 1_000_000,
                     request.maxHold().toMillis());
         }

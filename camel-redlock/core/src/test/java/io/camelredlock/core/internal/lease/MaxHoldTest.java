@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
-import java.util.stream.IntStream;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.CapturedLog;
@@ -14,6 +11,9 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ModelCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +82,9 @@ class MaxHoldTest {
         cluster.pass(Duration.ofMinutes(3));
         works.set(true);
         cluster.pass(Duration.ofMinutes(13));
-        assertThat(log.lines()).filteredOn(line -> line.contains("by the importer")).hasSize(3);
+        assertThat(log.lines())
+                .filteredOn(line -> line.contains("by the importer"))
+                .hasSize(3);
         assertThat(warnings()).isEmpty();
 
         works.set(false);
@@ -109,7 +111,9 @@ class MaxHoldTest {
     @Test
     void theWaitForASecondLockEndsAnywhereInItsLastFifth() {
         List<Long> seconds = IntStream.range(0, 200)
-                .mapToObj(wait -> redlock.threadLocks().shortenAtRandom(Duration.ofSeconds(30)).toSeconds())
+                .mapToObj(wait -> redlock.threadLocks()
+                        .shortenAtRandom(Duration.ofSeconds(30))
+                        .toSeconds())
                 .toList();
 
         assertThat(seconds).contains(24L, 29L).allMatch(end -> end >= 24 && end <= 30);
