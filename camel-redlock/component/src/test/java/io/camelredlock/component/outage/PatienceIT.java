@@ -102,12 +102,11 @@ class PatienceIT {
         send(queue + "naming");
         await().until(() ->
                 journal.has("naming saved") && entriesWith(" mailed").size() >= 3);
-        // A request that is under way when the outage is noticed may cost one repeat.
-        await().during(Duration.ofSeconds(5))
-                .until(() -> journal.count("folder mailed") <= 2 && journal.count("broker mailed") <= 2);
+        await().during(Duration.ofSeconds(3)).until(() -> entriesWith(" mailed").size() == 3);
         nodes.get(0).thaw();
 
         await().untilAsserted(() -> assertThat(entriesWith(" done")).containsExactly("broker done", "folder done"));
+        assertThat(entriesWith(" mailed")).hasSize(3);
         assertThat(entriesWith(" dead")).isEmpty();
     }
 

@@ -88,6 +88,8 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
                 }
             }
         }
+        // No term finds a file in the folder of preMove, which it leaves only when its step has ended.
+        cells.removeIf(cell -> source.parks() && source.isFolder() && cell.hold == Hold.UNTIL_NEXT_TERM);
         return cells;
     }
 

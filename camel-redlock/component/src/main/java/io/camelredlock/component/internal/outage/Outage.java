@@ -57,11 +57,14 @@ record Outage(String reason, Duration takeoverWait, List<Vote> votes) {
 
     /** Whether the nodes answered with an error, which may concern only the name of one lock. */
     boolean isErrorReply() {
-        return takeoverWait.isZero() && has(Vote.Kind.FAILED) && !has(Vote.Kind.UNANSWERED);
+        return takeoverWait.isZero()
+                && votes.stream().anyMatch(vote -> vote.kind() == Vote.Kind.FAILED)
+                && votes.stream().noneMatch(Outage::isSilence);
     }
 
-    private boolean has(Vote.Kind kind) {
-        return votes.stream().anyMatch(vote -> vote.kind() == kind);
+    /** A silent node fails each request at once, seconds before the engine counts it as unusable. */
+    private static boolean isSilence(Vote vote) {
+        return vote.kind() == Vote.Kind.UNANSWERED || vote.answer().reason().startsWith("stalled");
     }
 
     /**
