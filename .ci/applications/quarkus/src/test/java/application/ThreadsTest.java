@@ -21,7 +21,7 @@ class ThreadsTest {
     CamelContext camel;
 
     @Test
-    void workAfterALockHasTheClassLoaderOfTheApplication() throws Exception {
+    void workOnOurThreadsHasTheClassLoaderOfTheApplication() throws Exception {
         Thread caller = Thread.currentThread();
         ClassLoader ofApplication = caller.getContextClassLoader();
         Set<ClassLoader> seen = new HashSet<>();
@@ -29,7 +29,7 @@ class ThreadsTest {
                 camel,
                 routes -> routes.from("file:target/never?initialDelay=3600000")
                         .routeId("order")
-                        .toD("redlock:order-${body}?timeout=60s")
+                        .toD("redlock:order-${body}?timeout=60s&synchronous=false")
                         .filter(any -> Thread.currentThread() != caller) // a quick grant leaves the work there
                         .process(any -> seen.add(Thread.currentThread().getContextClassLoader())));
         Processor route = camel.getRoute("order").getProcessor();
