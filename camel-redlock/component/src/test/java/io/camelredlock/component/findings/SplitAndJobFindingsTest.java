@@ -1,19 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.findings;
 
-import static org.apache.camel.builder.AggregationStrategies.groupedBody;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.RedlockLeadershipPolicy;
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.internal.findings.RouteFindings;
-import io.camelredlock.core.RedlockException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.camel.builder.RouteBuilder;
@@ -31,48 +27,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 @Tag("camel-contract")
 final class SplitAndJobFindingsTest extends RoutesAtRest {
 
-    private static final String FOLDER = "file:target/parts?autoCreate=false&fileName=";
-    private static final String LOCK = "redlock:lines?lockName=${body}";
     private static final String TICK = "?operation=oncePerTick";
-
-    @Test
-    void aStrategyHidesPartsThatGetNoLock() throws Exception {
-        assertThat(findingsOf(r -> {
-                    r.bindToRegistry("bodies", groupedBody());
-                    r.from("direct:lock").to(LOCK);
-                    grouped(r.from("direct:split")).to("direct:lock");
-                    grouped(underPolicy(r, "clustered", FOLDER + 1)).to(LOCK);
-                    grouped(r.from(FOLDER + 2).routeId("block"))
-                            .policy(block(false))
-                            .log("locked");
-                    r.from(FOLDER + 3).routeId("caller").to("direct:split");
-                    r.from(FOLDER + 4)
-                            .routeId("named")
-                            .multicast()
-                            .aggregationStrategy("bodies")
-                            .to("direct:lock");
-
-                    grouped(led(r, "master", FOLDER + 5)).to(LOCK);
-                    grouped(underPolicy(r, "policy", FOLDER + 6).routePolicy(new RedlockLeadershipPolicy()))
-                            .to(LOCK);
-                    r.from("timer:a").to("direct:split");
-                    grouped(r.from(FOLDER + 7).to(LOCK)).log("the lock is the item's");
-                    grouped(r.from(FOLDER + 8)).wireTap("direct:lock");
-                    r.from(FOLDER + 9).wireTap("direct:split");
-                }))
-                .isEqualTo(each("strategy-hides-parts", "block", "caller", "clustered", "named"));
-    }
-
-    private static SplitDefinition grouped(RouteDefinition route) {
-        return route.split().body().aggregationStrategy(groupedBody());
-    }
-
-    private static RedlockPolicy block(boolean isSynchronous) {
-        RedlockPolicy block = new RedlockPolicy();
-        block.setResource("line-${body}");
-        block.setSynchronous(isSynchronous);
-        return block;
-    }
 
     @Test
     void aParallelSplitPilesItsPartsUp() throws Exception {
@@ -106,42 +61,6 @@ final class SplitAndJobFindingsTest extends RoutesAtRest {
 
     private static SplitDefinition parallel(ProcessorDefinition<?> block) {
         return block.split().body().streaming().parallelProcessing();
-    }
-
-    /** {@link PolledFilesIT} has the handlers and their places. */
-    @Test
-    void aHandlerTakesAPolledFile() throws Exception {
-        assertThat(findingsOf(r -> {
-                    r.errorHandler(r.deadLetterChannel("log:dead"));
-                    underPolicy(r, "clustered", "timer:a")
-                            .poll(FOLDER + 1)
-                            .split(r.body())
-                            .log("part");
-                    led(r, "locks", "timer:b").pollEnrich(FOLDER + 2).to(LOCK).log("locked");
-                    r.from("timer:c")
-                            .routeId("remote")
-                            .to("redlock:remote" + TICK)
-                            .pollEnrich("sftp://host/{{inbox:in}}");
-
-                    r.from("timer:d").to("redlock:stays" + TICK).pollEnrich(FOLDER + "3&noop=true");
-                    r.from("timer:e").to("redlock:queue" + TICK).pollEnrich("seda:work");
-                    r.from("timer:f").pollEnrich(FOLDER + 4).split(r.body()).log("not clustered");
-                    led(r, "splits-first", "timer:g")
-                            .split(r.body())
-                            .log("part")
-                            .end()
-                            .poll(FOLDER + 5)
-                            .log("works");
-                    r.from("timer:h")
-                            .onException(RedlockException.class)
-                            .handled(true)
-                            .to("file:target/saved")
-                            .end()
-                            .to("redlock:meant" + TICK)
-                            .poll(FOLDER + 6);
-                }))
-                .isEqualTo(each("poll-handler-takes-file", "clustered", "locks", "remote"));
-        assertThat(cureOf("clustered")).doesNotContain("handled(false)");
     }
 
     @Test

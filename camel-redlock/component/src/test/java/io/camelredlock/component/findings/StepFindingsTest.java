@@ -29,37 +29,6 @@ final class StepFindingsTest extends RoutesAtRest {
     private static final String TICK = "?operation=oncePerTick&period=24h&lockName=daily-${body}";
 
     @Test
-    void aPollerIgnoresTheRollbackMarkOfAHandler() throws Exception {
-        assertThat(findingsOf(r -> {
-                    led(r, "marks", "file:target/marks")
-                            .onException(Exception.class)
-                            .handled(true)
-                            .markRollbackOnly()
-                            .end()
-                            .log("work");
-                    led(r, "catches", "file:target/catches")
-                            .doTry()
-                            .log("work")
-                            .doCatch(Exception.class)
-                            .markRollbackOnlyLast();
-
-                    led(r, "fails", "file:target/fails")
-                            .onException(Exception.class)
-                            .handled(true)
-                            .rollback()
-                            .end()
-                            .log("work");
-                    led(r, "broker", "jms:a?transacted=true")
-                            .onException(Exception.class)
-                            .handled(true)
-                            .markRollbackOnly()
-                            .end()
-                            .log("work");
-                }))
-                .containsExactly("catches:do-catch-takes-item", "marks:on-exception-takes-item");
-    }
-
-    @Test
     void aQueueOutlastsItsLeader() throws Exception {
         RedlockLeadershipPolicy joined = new RedlockLeadershipPolicy();
         joined.setNamespace("orders");

@@ -42,13 +42,15 @@ final class FindingsLogTest extends WithoutRedis {
                 "outline.RouteOutlines | Route 'sorted' sorts its files, but a lock | files-overtake",
                 "outline.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
                 "outline.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
-                "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | move-failed",
+                "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | read-lock-kept",
                 "repository.RepositoryRouteCheck | Route 'sorted' uses | key-not-eager"
             })
     void aLineKeepsItsLoggerLevelAndOpeningWords(String logger, String opening, String id, @TempDir Path inbox)
             throws Exception {
         startStandingStill(r -> {
-            r.from("file:" + inbox + "?sortBy=file:name&moveFailed=bad")
+            r.from(
+                            "file:" + inbox
+                                    + "?sortBy=file:name&readLock=idempotent&readLockRemoveOnRollback=false&idempotentRepository=#class:org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository")
                     .routeId("sorted")
                     .to("redlock:a")
                     .idempotentConsumer(r.body(), new RedlockIdempotentRepository("a"))
