@@ -34,6 +34,11 @@ final class CatchAllOnBootIT {
             stored.add(String.valueOf(Integer.parseInt(line)));
         }
 
+        @WithLock("order")
+        public void book(String order) {
+            stored.add(order);
+        }
+
         public List<String> stored() {
             return stored;
         }
@@ -59,19 +64,16 @@ final class CatchAllOnBootIT {
                     .process(file -> deliveries.add(file.getExchangeId()))
                     .split(body().tokenize(","), AggregationStrategies.groupedBody())
                     .to("bean:importer?method=store");
+            from("file:{{inbox}}/orders")
+                    .process(file -> deliveries.add(file.getExchangeId()))
+                    .to("bean:importer?method=book");
         }
     }
 
     @Test
     void aFileOutlastsAnOutageWithAllItsLines(@TempDir Path inbox) throws Exception {
         try (RedisNodes nodes = RedisNodes.start(1);
-                ConfigurableApplicationContext spring = new SpringApplicationBuilder(Application.class)
-                        .web(WebApplicationType.NONE)
-                        .properties(
-                                "inbox=" + inbox,
-                                "camel.cluster.redlock.nodes=" + nodes.addresses(),
-                                "camel.cluster.redlock.ttl=3s")
-                        .run()) {
+                ConfigurableApplicationContext spring = start(nodes, inbox)) {
             Application routes = spring.getBean(Application.class);
 
             nodes.get(0).freeze();
@@ -83,5 +85,33 @@ final class CatchAllOnBootIT {
             assertThat(routes.deadLetters).containsOnly("bad");
             assertThat(spring.getBean(Importer.class).stored()).containsOnly("1", "2");
         }
+    }
+
+    /** It lasts for the default timeout, because any other counts as chosen. */
+    @Test
+    @Tag("lengthy")
+    void aFileOutlastsABusyLock(@TempDir Path inbox) throws Exception {
+        try (RedisNodes nodes = RedisNodes.start(1);
+                ConfigurableApplicationContext spring = start(nodes, inbox)) {
+            Application routes = spring.getBean(Application.class);
+
+            nodes.get(0).command("SET", "redlock:order", "of another member");
+            Files.move(Files.writeString(inbox.resolve(".order"), "1"), inbox.resolve("orders/order"));
+            await().until(() -> routes.deliveries.size() > 1 || !routes.deadLetters.isEmpty());
+            nodes.get(0).command("DEL", "redlock:order");
+
+            assertThat(routes.deadLetters).isEmpty();
+            await().until(() -> spring.getBean(Importer.class).stored().contains("1"));
+        }
+    }
+
+    private static ConfigurableApplicationContext start(RedisNodes nodes, Path inbox) {
+        return new SpringApplicationBuilder(Application.class)
+                .web(WebApplicationType.NONE)
+                .properties(
+                        "inbox=" + inbox,
+                        "camel.cluster.redlock.nodes=" + nodes.addresses(),
+                        "camel.cluster.redlock.ttl=3s")
+                .run();
     }
 }

@@ -6,6 +6,7 @@ import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.internal.camel.RouteStopState;
 import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LockTakenException;
 import io.camelredlock.core.Loss.Reason;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.RedlockClosedException;
@@ -57,6 +58,9 @@ public final class OurFailures {
     private static boolean isOurs(Throwable failure) {
         if (failure instanceof LeaseLostException lost) {
             return !CAUSED_BY_WORK.contains(lost.loss().reason());
+        }
+        if (failure instanceof LockTakenException taken) {
+            return taken.isOfDefaultTimeout();
         }
         if (failure instanceof LockNotAcquiredException) {
             return Stream.of(failure.getSuppressed()).anyMatch(DefaultTimeout.class::isInstance);

@@ -39,7 +39,6 @@ final class FindingsLogTest extends WithoutRedis {
     @CsvSource(
             delimiter = '|',
             value = {
-                "outline.RouteOutlines | Route 'sorted' sorts its files, but a lock | files-overtake",
                 "outline.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
                 "outline.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
                 "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | read-lock-kept",

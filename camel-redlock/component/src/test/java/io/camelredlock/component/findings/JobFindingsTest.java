@@ -12,56 +12,16 @@ import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.internal.findings.RouteFindings;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.model.ProcessorDefinition;
-import org.apache.camel.model.RouteDefinition;
-import org.apache.camel.model.SplitDefinition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * The findings about splits, polled files and the names of jobs. Each route that a test does not expect is a control.
+ * The findings about the names of jobs. Each route that a test does not expect is a control.
  */
 @Tag("camel-contract")
-final class SplitAndJobFindingsTest extends RoutesAtRest {
+final class JobFindingsTest extends RoutesAtRest {
 
     private static final String TICK = "?operation=oncePerTick";
-
-    @Test
-    void aParallelSplitPilesItsPartsUp() throws Exception {
-        assertThat(findingsOf(r -> {
-                    r.bindToRegistry("transactions", new DataSourceTransactionManager(new DriverManagerDataSource()));
-                    r.from("direct:lock").to(LOCK);
-                    r.from("direct:in-transaction").transacted().to(LOCK);
-                    parallel(from(r, "step")).to(LOCK);
-                    parallel(from(r, "block")).policy(block(false)).log("locked");
-                    parallel(from(r, "called")).to(LOCK + "&synchronous=true", "direct:lock");
-
-                    from(r, "caller").to("direct:step");
-                    parallel(from(r, "waits"))
-                            .to(LOCK + "&synchronous=true")
-                            .policy(block(true))
-                            .log("locked");
-                    parallel(from(r, "synchronous")).synchronous().to(LOCK);
-                    parallel(from(r, "limited")).timeout(60_000).to(LOCK);
-                    parallel(from(r, "locks-first").to(LOCK)).wireTap("direct:lock");
-                    parallel(from(r, "transacted-parts")).to("direct:in-transaction");
-                    parallel(from(r, "transacted").transacted()).to(LOCK);
-                    from(r, "listed").split(r.body()).parallelProcessing().to(LOCK);
-                    from(r, "in-turn").split(r.body()).streaming().to(LOCK);
-                }))
-                .isEqualTo(each("parallel-split-piles-up", "block", "called", "step"));
-    }
-
-    private static RouteDefinition from(RouteBuilder routes, String id) {
-        return routes.from("direct:" + id).routeId(id);
-    }
-
-    private static SplitDefinition parallel(ProcessorDefinition<?> block) {
-        return block.split().body().streaming().parallelProcessing();
-    }
 
     @Test
     void twoSchedulersHaveStepsOfOneName() throws Exception {
