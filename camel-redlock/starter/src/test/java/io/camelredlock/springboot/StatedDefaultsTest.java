@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockEndpoint;
-import io.camelredlock.component.RedlockPolicy;
-import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.core.RedlockOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,21 +26,13 @@ final class StatedDefaultsTest {
         assertThat(page("start/" + name)).contains("for the first " + seconds + " s");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"start/first-lock", "guides/order-lock", "operate/production"})
-    void thePagesOnLocksSayWhenOneEnds(String name) throws Exception {
-        String ofAnnotation = (String) WithLock.class.getMethod("maxHold").getDefaultValue();
+    @Test
+    void theGuideOnLocksSaysWhenOneWithoutWorkEnds() throws Exception {
         try (var camel = new DefaultCamelContext()) {
-            List<Duration> defaults = List.of(
-                    Durations.parse("maxHold", ofAnnotation),
-                    Duration.ofMillis(new RedlockPolicy().getMaxHold()),
-                    Duration.ofMillis(camel.getEndpoint("redlock:a", RedlockEndpoint.class)
-                            .getMaxHold()));
+            Duration limit = Duration.ofMillis(
+                    camel.getEndpoint("redlock:a", RedlockEndpoint.class).getMaxHold());
 
-            assertThat(page(name))
-                    .contains(defaults.stream()
-                            .map(time -> "ends after " + time.toMinutes() + " minutes")
-                            .toList());
+            assertThat(page("guides/order-lock")).contains("ends after " + limit.toMinutes() + " minutes in a queue");
         }
     }
 

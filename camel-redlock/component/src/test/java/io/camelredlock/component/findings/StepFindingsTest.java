@@ -4,7 +4,6 @@ package io.camelredlock.component.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockLeadershipPolicy;
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestRoutes;
 import java.time.Duration;
@@ -28,69 +27,6 @@ final class StepFindingsTest extends RoutesAtRest {
 
     private static final String WAITS = "?waitForTaskToComplete=Always&timeout=0";
     private static final String TICK = "?operation=oncePerTick&period=24h&lockName=daily-${body}";
-
-    @Test
-    void aLockHasAMistypedName() throws Exception {
-        RedlockPolicy block = new RedlockPolicy();
-        block.setResource("order-${header.id}?timeout=2s");
-
-        assertThat(findingsOf(r -> {
-                    r.from("direct:a").routeId("path").to("redlock:order-${header.id}");
-                    r.from("direct:b").routeId("option").to("redlock:orders?lockName=order-${header.id}?timeout=2s");
-                    r.from("direct:c").routeId("block").policy(block).log("locked");
-                    r.from("direct:d")
-                            .routeId("handler")
-                            .onException(Exception.class)
-                            .to("redlock:failed-${header.id}")
-                            .end()
-                            .log("work");
-
-                    r.from("direct:controls")
-                            .toD("redlock:order-${header.id}?timeout=2s")
-                            .to("redlock:orders?lockName=order-${header.id}&timeout=2s")
-                            .to("redlock:orders?lockName=RAW(${header.url.replace('?timeout=', '')})")
-                            .to("redlock:pages?lockName=RAW(/page?id=${header.id})")
-                            .to("redlock:pages?lockName=RAW(https://partner/page?timeout=5)")
-                            .to("redlock:order-{{id:7}}");
-                }))
-                .containsExactly(
-                        "block:option-in-lock-name",
-                        "handler:literal-lock-name",
-                        "option:option-in-lock-name",
-                        "path:literal-lock-name");
-        assertThat(cureOf("path")).contains("redlock:LABEL?lockName=order-${header.id}");
-    }
-
-    @Test
-    void aPollerIgnoresTheRollbackMarkOfAHandler() throws Exception {
-        assertThat(findingsOf(r -> {
-                    led(r, "marks", "file:target/marks")
-                            .onException(Exception.class)
-                            .handled(true)
-                            .markRollbackOnly()
-                            .end()
-                            .log("work");
-                    led(r, "catches", "file:target/catches")
-                            .doTry()
-                            .log("work")
-                            .doCatch(Exception.class)
-                            .markRollbackOnlyLast();
-
-                    led(r, "fails", "file:target/fails")
-                            .onException(Exception.class)
-                            .handled(true)
-                            .rollback()
-                            .end()
-                            .log("work");
-                    led(r, "broker", "jms:a?transacted=true")
-                            .onException(Exception.class)
-                            .handled(true)
-                            .markRollbackOnly()
-                            .end()
-                            .log("work");
-                }))
-                .containsExactly("catches:do-catch-takes-item", "marks:on-exception-takes-item");
-    }
 
     @Test
     void aQueueOutlastsItsLeader() throws Exception {

@@ -54,6 +54,10 @@ final class CheckedRoute {
         return !isAdded.getAndSet(true);
     }
 
+    boolean isAdded() {
+        return isAdded.get();
+    }
+
     void forgetRisks() {
         risks = new AtomicReference<>();
     }

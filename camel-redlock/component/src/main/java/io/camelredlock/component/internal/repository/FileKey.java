@@ -9,6 +9,7 @@ import java.io.File;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Expression;
@@ -47,6 +48,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private volatile Once.@Nullable Claim finalClaim;
 
     private volatile String markedKey;
+    private volatile @Nullable Supplier<Optional<String>> worker;
 
     /** What a key needs of its repository. */
     record RepositoryParts(RepositorySettings settings, CamelEngine engine, Once once, RepositoryOperations keys) {}
@@ -164,6 +166,21 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     }
 
     @Override
+    void watchWork(Redlock redlock, Supplier<Optional<String>> present) {
+        super.watchWork(redlock, present);
+        worker = present;
+        Optional.ofNullable(pathLease).ifPresent(this::watchWork);
+    }
+
+    /** Lets a further lease of the file last as long as its key. */
+    private void watchWork(Lease further) {
+        Supplier<Optional<String>> present = worker;
+        if (present != null) {
+            repository.engine().redlock().threadLocks().watchWork(further, present);
+        }
+    }
+
+    @Override
     public SynchronizationRouteAware getRouteSynchronization() {
         return this;
     }
@@ -192,6 +209,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             if (key.isPresent()) {
                 finalClaim = repository.once().tryBegin(key.get()).orElse(null);
                 markedKey = finalClaim == null ? key() : key.get();
+                Optional.ofNullable(finalClaim).ifPresent(later -> watchWork(later.lease()));
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import io.camelredlock.component.internal.work.ParallelParts;
 import io.camelredlock.component.internal.work.WorkEnd;
 import io.camelredlock.core.recipes.Once;
+import java.util.Optional;
 import org.apache.camel.Exchange;
 import org.apache.camel.spi.UnitOfWork;
 import org.apache.camel.support.ExchangeHelper;
@@ -143,6 +144,13 @@ final class MessageKey extends TakenKey {
     boolean waitsForThisThread() {
         WorkEnd begun = work;
         return begun != null && begun.waitsForThisThread();
+    }
+
+    @Override
+    Optional<String> awaitedCommit() {
+        return Optional.ofNullable(work)
+                .flatMap(WorkEnd::transactionThread)
+                .map(thread -> "the open transaction of thread " + thread.getName());
     }
 
     @Override

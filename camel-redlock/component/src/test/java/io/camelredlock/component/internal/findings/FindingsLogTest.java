@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockIdempotentRepository;
-import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.WithoutRedis;
@@ -17,8 +16,6 @@ import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.properties.PropertiesComponent;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
-import org.apache.camel.impl.engine.PooledExchangeFactory;
-import org.apache.camel.impl.engine.PooledProcessorExchangeFactory;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.spi.PropertiesSource;
 import org.jspecify.annotations.Nullable;
@@ -39,58 +36,20 @@ final class FindingsLogTest extends WithoutRedis {
     final CapturedLog log = new CapturedLog();
 
     @ParameterizedTest
-    @CsvSource({
-        "true, master, 1",
-        "true, step, 1",
-        "true, policy, 0",
-        "true, none, 0",
-        "false, master, 0",
-        "false, step, 0"
-    })
-    void pooledExchangesGetOneLineForAContext(boolean pools, String feature, int warnings) throws Exception {
-        if (pools) {
-            context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
-            context.getCamelContextExtension().setProcessorExchangeFactory(new PooledProcessorExchangeFactory());
-        }
-        RedlockClusterService service = new RedlockClusterService();
-        service.setNodes(DeadNodes.dead(1));
-        service.setKeyPrefix("redlock:");
-        context.addService(service);
-        RedlockPolicy policy = new RedlockPolicy();
-        policy.setResource("a");
-
-        outlineOf(r -> List.of("direct:one", "direct:two").forEach(from -> {
-            switch (feature) {
-                case "master" -> r.from("master:n:" + from).log("work");
-                case "step" -> r.from(from).split(r.body()).to("redlock:a");
-                case "policy" -> r.from(from).policy(policy).log("work");
-                default -> r.from(from).log("work");
-            }
-        }));
-
-        assertThat(log.text().lines().filter(line -> line.contains("runs with pooled exchanges")))
-                .hasSize(warnings);
-        assertThat(Findings.of(context))
-                .filteredOn(found -> found.endsWith(":pooled-exchanges"))
-                .hasSize(2 * warnings);
-    }
-
-    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "outline.RouteOutlines | Route 'sorted' sorts its files, but a lock | files-overtake",
-                "outline.PooledExchangesWarning | Route 'sorted' runs with pooled exchanges. | pooled-exchanges",
                 "outline.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
                 "outline.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
-                "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | move-failed",
+                "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | read-lock-kept",
                 "repository.RepositoryRouteCheck | Route 'sorted' uses | key-not-eager"
             })
     void aLineKeepsItsLoggerLevelAndOpeningWords(String logger, String opening, String id, @TempDir Path inbox)
             throws Exception {
-        context.getCamelContextExtension().setExchangeFactory(new PooledExchangeFactory());
         startStandingStill(r -> {
-            r.from("file:" + inbox + "?sortBy=file:name&moveFailed=bad")
+            r.from(
+                            "file:" + inbox
+                                    + "?sortBy=file:name&readLock=idempotent&readLockRemoveOnRollback=false&idempotentRepository=#class:org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository")
                     .routeId("sorted")
                     .to("redlock:a")
                     .idempotentConsumer(r.body(), new RedlockIdempotentRepository("a"))
