@@ -50,7 +50,7 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
         // it.
         boolean onlyFirst = holding == Holding.KEPT
                 && entering == Entering.STEP
-                && leaving.name().matches("TOPIC|SHARED_RECIPIENTS|TEMPLATE_SENDS_COPIES|SHARED_PARALLEL.*");
+                && leaving.name().matches("TOPIC|SHARED_RECIPIENTS|TEMPLATE_SENDS_COPIES");
         return entering.asks() && isKeptOut() ? 0 : onlyFirst ? 1 : leaving.entrants;
     }
 
@@ -65,16 +65,22 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
         if (holding.isOfThread()) {
             return !entering.isCall() || leaving.wait != Wait.ON_SAME_THREAD;
         }
+        if (holding == Holding.KEPT) {
+            return leaving.wait != Wait.ON_SAME_THREAD;
+        }
         return switch (leaving.kin) {
-            case OWN_UNIT -> holding == Holding.KEPT && leaving == Leaving.TEMPLATE_AWAITS_COPIES;
-            case CHILD -> !entering.isCall() && holding != Holding.MANUAL && holding != Holding.KEPT;
-            case DISTANT -> holding != Holding.MANUAL && holding != Holding.KEPT;
-            case STRANGER -> holding != Holding.KEPT || leaving.wait != Wait.ON_SAME_THREAD;
+            case OWN_UNIT -> false;
+            case CHILD -> !entering.isCall() && holding != Holding.MANUAL;
+            case DISTANT -> holding != Holding.MANUAL;
+            case STRANGER -> true;
         };
     }
 
     /** Whether this is the exception with which the manual keeps the entrant out. */
     boolean isRefusal(Exception thrown) {
+        if (isSeenByTransaction()) {
+            return thrown instanceof IllegalArgumentException && thrown.toString().contains("a transaction keeps");
+        }
         return switch (entering) {
             case STEP, POLICY ->
                 failsAtOnce()
@@ -85,6 +91,14 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
             case METHOD -> thrown instanceof LockTakenException;
             case UNASKED_FIRST, UNASKED_LAST -> false;
         };
+    }
+
+    /** Whether the transaction that keeps the lock knows that it waits for the entrant's thread. */
+    private boolean isSeenByTransaction() {
+        return holding == Holding.KEPT
+                && leaving.wait == Wait.ON_OTHER_THREAD
+                && leaving.kin != Kin.STRANGER
+                && leaving != Leaving.TEMPLATE_AWAITS_COPIES;
     }
 
     private boolean failsAtOnce() {
