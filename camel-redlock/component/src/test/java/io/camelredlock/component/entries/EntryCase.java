@@ -79,7 +79,8 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
     /** Whether this is the exception with which the manual keeps the entrant out. */
     boolean isRefusal(Exception thrown) {
         if (isSeenByTransaction()) {
-            return thrown instanceof IllegalArgumentException && thrown.toString().contains("a transaction keeps");
+            return thrown instanceof IllegalArgumentException
+                    && thrown.toString().contains("a transaction keeps");
         }
         return switch (entering) {
             case STEP, POLICY ->
