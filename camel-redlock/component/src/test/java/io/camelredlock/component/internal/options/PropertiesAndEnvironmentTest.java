@@ -376,13 +376,13 @@ final class PropertiesAndEnvironmentTest {
                 .satisfies(refusal -> assertThat(refusal.toString()).doesNotContain("very-secret"));
     }
 
-    @Test
-    @Tag("before-camel-4.22")
-    void warnsOfAByteOrderMark(@TempDir Path folder) throws Exception {
-        Path file = Files.writeString(folder.resolve("app.properties"), "\uFEFFcamel.cluster.redlock.ttl = 4s\r\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"camel.cluster.redlock.preset", "camel.component.redlock.preset"})
+    void refusesAPropertyBehindAByteOrderMark(String key, @TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("app.properties"), "\uFEFF" + key + " = failover\r\n");
         main.setPropertyPlaceholderLocations("file:" + file);
-        started(Map.of("camel.cluster.redlock.nodes", dead(1)));
 
-        assertThat(log.text()).contains("ttl is ignored", "byte order mark");
+        assertThatThrownBy(() -> started(Map.of("camel.cluster.redlock.nodes", dead(1))))
+                .hasStackTraceContaining(key + ": save its file without a byte order mark");
     }
 }
