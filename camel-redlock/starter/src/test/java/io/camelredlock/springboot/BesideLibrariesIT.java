@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
@@ -75,6 +76,19 @@ final class BesideLibrariesIT {
                             .orElseThrow())
                     .contains("redlock:order");
         }
+    }
+
+    @EnableAutoConfiguration
+    static class Plain {}
+
+    /** The starter cannot know at the time of its conditions that no auto-configuration will supply a Redis. */
+    @Test
+    void anEnabledServiceForWhichNobodySuppliesARedisFailsTheStart() {
+        assertThatThrownBy(() -> new SpringApplicationBuilder(Plain.class)
+                        .web(WebApplicationType.NONE)
+                        .properties("camel.cluster.redlock.enabled=true")
+                        .run()
+                        .close()).hasStackTraceContaining("nodes is not set");
     }
 
     private ConfigurableApplicationContext start(Class<?> application, String... properties) {
