@@ -2,10 +2,10 @@
 package io.camelredlock.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
@@ -88,7 +88,8 @@ final class BesideLibrariesIT {
                         .web(WebApplicationType.NONE)
                         .properties("camel.cluster.redlock.enabled=true")
                         .run()
-                        .close()).hasStackTraceContaining("nodes is not set");
+                        .close())
+                .hasStackTraceContaining("nodes is not set");
     }
 
     private ConfigurableApplicationContext start(Class<?> application, String... properties) {
