@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
-import io.camelredlock.core.Ticker;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.WireProtocol;
 import io.camelredlock.jedis.internal.connection.Credentials;
@@ -28,18 +27,16 @@ public final class Handshake {
 
     private final CredentialsSource credentials;
     private final JedisOptions options;
-    private final Ticker ticker;
     private volatile boolean hasAnswered;
 
-    public Handshake(JedisOptions options, CredentialsSource credentials, Ticker ticker) {
+    public Handshake(JedisOptions options, CredentialsSource credentials) {
         this.credentials = credentials;
         this.options = options;
-        this.ticker = ticker;
     }
 
     /** Creates an unopened connection. Once the node has answered without TLS, errors no longer suggest TLS. */
     public NodeConnection newConnection(NodeAddress address) {
-        return new NodeConnection(address, options, ticker, !address.tls() && !hasAnswered);
+        return new NodeConnection(address, options, !address.tls() && !hasAnswered);
     }
 
     /** Opens a connection for commands, authenticates and inspects the server. */

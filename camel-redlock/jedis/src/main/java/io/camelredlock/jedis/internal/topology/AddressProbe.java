@@ -55,7 +55,7 @@ final class AddressProbe {
 
     /** Returns what a new connection finds; nothing if that fails. */
     private NodeInfo inspect(NodeAddress address) {
-        try (NodeConnection connection = new NodeConnection(address, settings.jedis(), settings.ticker(), false)) {
+        try (NodeConnection connection = new NodeConnection(address, settings.jedis(), false)) {
             open = connection;
             if (!isClosed) {
                 connection.open();

@@ -109,7 +109,7 @@ final class SentinelQuery implements WitnessPoller.Query<SentinelView> {
      */
     private List<Peer> findOthersAt(NodeAddress address) {
         for (int i = 0; i < EXTRA_CONNECTIONS; i++) {
-            try (NodeConnection extra = new NodeConnection(address, settings.jedis(), settings.ticker(), false)) {
+            try (NodeConnection extra = new NodeConnection(address, settings.jedis(), false)) {
                 extra.open();
                 String id = logIn(extra);
                 if (!id.equals(sentinelId)) {

@@ -134,7 +134,7 @@ final class WitnessPoller<V> {
     private NodeConnection connect() {
         NodeConnection open = connection;
         if (open == null) {
-            open = new NodeConnection(address, settings.jedis(), settings.ticker(), !address.tls() && !hasAnswered);
+            open = new NodeConnection(address, settings.jedis(), !address.tls() && !hasAnswered);
             connection = open;
             if (poller.isClosed()) {
                 throw new JedisConnectionException("closed");

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
-import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.io.IOException;
@@ -118,7 +117,7 @@ final class TlsSocketIT {
     }
 
     private NodeConnection ping(NodeAddress address) {
-        try (NodeConnection connection = new NodeConnection(address, options.build(), Conversation.TICKER)) {
+        try (NodeConnection connection = new NodeConnection(address, options.build())) {
             connection.open();
             assertThat(connection.ping()).isTrue();
             return connection;

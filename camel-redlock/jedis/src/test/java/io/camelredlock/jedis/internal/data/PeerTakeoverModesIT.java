@@ -25,8 +25,8 @@ final class PeerTakeoverModesIT {
     @Test
     void demotedMasterIsNoObstacleUnlessTheMemberHasJustConnected() {
         try (RedisNodes nodes = RedisNodes.start(1);
-                NodeConnection connection = new NodeConnection(
-                        NodeAddress.parse("nodes", nodes.addresses()), optionsFor(nodes), Conversation.TICKER)) {
+                NodeConnection connection =
+                        new NodeConnection(NodeAddress.parse("nodes", nodes.addresses()), optionsFor(nodes))) {
             RedisNode server = nodes.get(0);
             PeerSettings peers = peersOf(optionsFor(nodes));
             connection.open();

@@ -122,8 +122,7 @@ class PipelineIT extends SingleNodeFixture {
         JedisOptions options = Engines.options().nodes(redis.address()).build();
         NodeSettings settings =
                 new NodeSettings(options, RedlockOptions.defaults(), Runnable::run, Conversation.TICKER);
-        try (NodeConnection connection =
-                new NodeConnection(NodeAddress.parse("nodes", redis.address()), options, Conversation.TICKER)) {
+        try (NodeConnection connection = new NodeConnection(NodeAddress.parse("nodes", redis.address()), options)) {
             connection.open();
             use.accept(new Pipeline(
                     connection, new ScriptCalls(settings), new DataLossCheck(settings), new EngineNotifier("node")));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.connection;
+package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.core.RedlockOptions;
 import java.security.Security;
@@ -10,21 +10,21 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long the JVM remembers the IP address of a name, and what that costs if a name moves for which {@link
- * NameSpellings} cannot pass that cache. The JVM has no API for this, so the class reads the same settings in the same
- * order. Immutable.
+ * How long the JVM remembers the IP address of a name, and what that costs if the name of a node moves. The JVM has no
+ * API for this, so the class reads the same settings in the same order. It only reports: no decision of the engine
+ * depends on it. Immutable.
  *
  * @param seconds negative for ever
  * @param setting the setting in force, for operators
  * @param remedy how to lower it
  */
-public record DnsCache(int seconds, String setting, String remedy) {
+record DnsCache(int seconds, String setting, String remedy) {
 
     /**
      * Code that sets the property after the JVM's first look-up would silence the warning, and leave the cache as it
      * is.
      */
-    public static final String NOT_IN_CODE =
+    static final String NOT_IN_CODE =
             ". Make that setting before the JVM starts, not in code, because the JVM reads it only once";
 
     private static final String OF_SECURITY = "networkaddress.cache.ttl";
@@ -37,7 +37,7 @@ public record DnsCache(int seconds, String setting, String remedy) {
 
     /** Empty if a security manager hides the settings. */
     @SuppressWarnings("removal") // While a JVM can have a security manager, it changes the default.
-    public static Optional<DnsCache> ofThisJvm() {
+    static Optional<DnsCache> ofThisJvm() {
         try {
             return Optional.of(of(
                     Security.getProperty(OF_SECURITY),
@@ -75,11 +75,10 @@ public record DnsCache(int seconds, String setting, String remedy) {
      * What goes wrong if this name moves; empty if nothing does, or if the user has not said that it may move. The
      * engine adds the text to the fail-over check.
      */
-    public String warning(String host, @Nullable Duration addressLag, RedlockOptions engine) {
+    String warning(String host, @Nullable Duration addressLag, RedlockOptions engine) {
         if (addressLag == null
                 || addressLag.isZero()
-                || NEVER_MOVES.matcher(host).matches()
-                || new NameSpellings(host, seconds).passesCache()) {
+                || NEVER_MOVES.matcher(host).matches()) {
             return "";
         }
         Duration allowed = engine.ttl().minus(engine.extendPeriod()).minus(engine.stepDownMargin());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.connection;
+package io.camelredlock.jedis.internal.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,14 +68,6 @@ final class DnsCacheTest {
     @ValueSource(strings = {"localhost", "localhost.", "redis.localhost", "127.0.0.2", "::1"})
     void isSilentForAnAddressThatNeedsNoDns(String host) {
         assertThat(DEFAULT.warning(host, LAG, engine(Takeover.ROLL_CALL))).isEmpty();
-    }
-
-    @Test
-    void isSilentForANameThatPassesTheCache() {
-        assertThat(DEFAULT.warning("redis.invalid", LAG, engine(Takeover.ROLL_CALL)))
-                .isEmpty();
-        assertThat(DnsCache.of("-1", null, false).warning("redis.invalid", LAG, engine(Takeover.ROLL_CALL)))
-                .contains("for ever");
     }
 
     @Test
