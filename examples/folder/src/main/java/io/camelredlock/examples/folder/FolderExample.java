@@ -46,7 +46,10 @@ public final class FolderExample {
     }
 
     private void play() throws IOException {
-        try (RedisNodes redis = RedisNodes.start(1);
+        try (RedisNodes redis = RedisNodes.builder()
+                        .nodes(1)
+                        .knownEmptyFor(FolderMember.KEY_PREFIX)
+                        .start();
                 JvmProcess a = start("A", redis);
                 JvmProcess b = start("B", redis);
                 JvmProcess c = start("C", redis)) {

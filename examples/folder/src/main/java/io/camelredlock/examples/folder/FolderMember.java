@@ -10,6 +10,8 @@ import org.apache.camel.main.Main;
 /** One of the JVMs that empty the folder. This is all that an application needs. */
 final class FolderMember extends RouteBuilder {
 
+    static final String KEY_PREFIX = "redlock-folder:";
+
     private final String name;
     private final FileLedger ledger;
 
@@ -25,7 +27,7 @@ final class FolderMember extends RouteBuilder {
     public static void main(String[] arguments) throws Exception {
         Main camel = new Main();
         camel.addProperty("camel.component.redlock.nodes", arguments[1]);
-        camel.addProperty("camel.component.redlock.key-prefix", "redlock-folder:");
+        camel.addProperty("camel.component.redlock.key-prefix", KEY_PREFIX);
         camel.addProperty("inbox", arguments[2]);
         camel.bind("once", new RedlockIdempotentRepository("inbox"));
         camel.configure().addRoutesBuilder(new FolderMember(arguments[0], new FileLedger(Path.of(arguments[3]))));
