@@ -10,7 +10,6 @@ import java.util.List;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ExtendedPropertyConfigurerGetter;
 import org.apache.camel.spi.PropertyConfigurer;
-import org.apache.camel.util.StringHelper;
 
 /**
  * Sets the options of one of our beans through its generated configurer, and refuses an unknown one. A generated
@@ -23,10 +22,7 @@ public abstract class BeanConfigurer extends OptionConfigurer {
 
     private <T extends PropertyConfigurer & ExtendedPropertyConfigurerGetter> BeanConfigurer(T generated) {
         super(generated);
-        names = generated.getAllOptions(null).keySet().stream()
-                .map(StringHelper::decapitalize)
-                .sorted()
-                .toList();
+        names = namesOf(generated);
     }
 
     public List<String> names() {

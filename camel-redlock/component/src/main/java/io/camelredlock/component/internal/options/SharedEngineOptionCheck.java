@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.options;
 
 import io.camelredlock.component.RedlockConfiguration;
+import io.camelredlock.component.RedlockConfigurationConfigurer;
 import io.camelredlock.jedis.JedisOptions;
 import java.util.List;
 import java.util.Objects;
@@ -14,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SharedEngineOptionCheck {
 
-    private static final BeanConfigurer OPTIONS = new BeanConfigurer.OfConfiguration();
+    private static final RedlockConfigurationConfigurer OPTIONS = new RedlockConfigurationConfigurer();
 
     private SharedEngineOptionCheck() {}
 
     public static void check(RedlockConfiguration givenToComponent, RedlockConfiguration givenToService) {
         RedlockConfiguration service = normalized(Preset.applyTo(givenToService), givenToService);
         RedlockConfiguration component = normalized(givenToComponent, service);
-        List<String> conflicts = OPTIONS.names().stream()
+        List<String> conflicts = OptionConfigurer.namesOf(OPTIONS).stream()
                 .filter(option -> isSet(option, component) && differs(option, component, service))
                 .map(option -> describe(option, component, service))
                 .toList();
