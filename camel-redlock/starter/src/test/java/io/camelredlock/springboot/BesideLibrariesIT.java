@@ -2,6 +2,7 @@
 package io.camelredlock.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
@@ -75,6 +76,20 @@ final class BesideLibrariesIT {
                             .orElseThrow())
                     .contains("redlock:order");
         }
+    }
+
+    @EnableAutoConfiguration
+    static class Plain {}
+
+    /** The starter cannot know at the time of its conditions that no auto-configuration will supply a Redis. */
+    @Test
+    void anEnabledServiceForWhichNobodySuppliesARedisFailsTheStart() {
+        assertThatThrownBy(() -> new SpringApplicationBuilder(Plain.class)
+                        .web(WebApplicationType.NONE)
+                        .properties("camel.cluster.redlock.enabled=true")
+                        .run()
+                        .close())
+                .hasStackTraceContaining("nodes is not set");
     }
 
     private ConfigurableApplicationContext start(Class<?> application, String... properties) {
