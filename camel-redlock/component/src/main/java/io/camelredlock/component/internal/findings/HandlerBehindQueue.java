@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.findings;
 
+import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.outline.ConsumerTable;
 import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.NextHandler;
@@ -12,6 +13,7 @@ import io.camelredlock.component.internal.outline.StepSearch;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import io.camelredlock.core.LeaseLostException;
 import java.util.List;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 
 /**
@@ -31,7 +33,9 @@ final class HandlerBehindQueue {
     private HandlerBehindQueue() {}
 
     static List<Risk> of(RouteOutline outline) {
-        if (!ConsumerTable.profileOf(outline.route().getEndpoint()).redelivery().isExpected()) {
+        Endpoint from = outline.route().getEndpoint();
+        boolean mayHaveLease = outline.mayTakeLeases() || EndpointInspector.isOf(from, "file");
+        if (!mayHaveLease || !ConsumerTable.profileOf(from).redelivery().isExpected()) {
             return List.of();
         }
         RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
