@@ -65,7 +65,19 @@ public enum RouteStopState {
         return context.isStopping() || context.isStopped() || of(route) == STOPPING;
     }
 
-    /** Returns how long ago a caller of this method first saw that a stop {@linkplain #isDue is due}, or zero. */
+    /** Says whether the route's leader has stepped down, and so waits for its work only as long as a stop would. */
+    public static void setFinalDrain(Route route, boolean isFinal) {
+        Listener listener = serviceOf(route, Listener.class);
+        if (listener != null) {
+            listener.isInFinalDrain = isFinal;
+            listener.dueSinceNanos = isDue(route) ? listener.dueSinceNanos : null;
+        }
+    }
+
+    /**
+     * Returns how long ago a caller of this method first saw that a stop {@linkplain #isDue is due}, or that a
+     * {@linkplain #setFinalDrain final drain} runs. Otherwise it returns zero.
+     */
     public static Duration timeInStop(Route route, long nowNanos) {
         Listener listener = serviceOf(route, Listener.class);
         return listener == null ? Duration.ZERO : listener.timeInStop(nowNanos);
@@ -102,6 +114,7 @@ public enum RouteStopState {
 
         private final Route route;
         private volatile boolean isStopAsked;
+        private volatile boolean isInFinalDrain;
         private volatile @Nullable Long dueSinceNanos;
 
         /**
@@ -126,7 +139,7 @@ public enum RouteStopState {
         }
 
         Duration timeInStop(long now) {
-            Long since = isDue(route) ? Objects.requireNonNullElse(dueSinceNanos, now) : null;
+            Long since = isInFinalDrain || isDue(route) ? Objects.requireNonNullElse(dueSinceNanos, now) : null;
             dueSinceNanos = since;
             return since == null ? Duration.ZERO : Duration.ofNanos(now - since);
         }

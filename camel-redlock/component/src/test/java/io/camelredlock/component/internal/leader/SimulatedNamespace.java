@@ -202,7 +202,7 @@ public class SimulatedNamespace implements StateMachinePort {
         }
 
         @Override
-        public boolean closeInput() {
+        public boolean closeInput(boolean isFinal) {
             inputClosed = true;
             closedAt = now;
             return true;
