@@ -89,7 +89,7 @@ final class BucketCuresIT {
 
     /** This is why the finding does not advise such a repository. */
     @ParameterizedTest
-    @ValueSource(strings = {"threads", "lock"})
+    @ValueSource(strings = {"threads", "hop"})
     void aRepositoryThatRemembersNothingRepeatsObjectsOnACalmDay(String shape) throws Exception {
         run.send(1, CureRun.CUT - 1);
 
@@ -113,6 +113,7 @@ final class BucketCuresIT {
                 switch (shape) {
                     case "threads" -> route.threads(1, 1);
                     case "lock" -> route.to("redlock:stock");
+                    case "hop" -> route.to("redlock:stock?synchronous=false");
                     default -> route;
                 });
     }
