@@ -100,7 +100,8 @@ final class LocksUntilCommitIT extends OneLockContext {
         r.from("direct:released-in-queue").to("direct:step", "seda:release?waitForTaskToComplete=Never");
         r.from("seda:release").to(step + "&operation=release");
         r.from("direct:threads").to("direct:step").threads(1).log("elsewhere");
-        r.from("direct:minHold").to(step + "&minHold=50ms", "direct:work");
+        r.from("direct:step-around-use").to(step).split(r.constant("1,2")).process(part -> run(locks, "use", account));
+ r.from("direct:minHold").to(step + "&minHold=50ms", "direct:work");
         r.from("direct:transacted").transacted("required").to("direct:step");
         r.from("direct:around").to(step, "direct:transaction");
         r.from("direct:transaction").transacted("required").to("direct:work");
@@ -142,6 +143,24 @@ final class LocksUntilCommitIT extends OneLockContext {
         first.get();
         second.get();
         assertThat(balance()).isEqualTo(4);
+        locks.awaitFree(account);
+    }
+
+    /** A call that waited for an earlier one of its own transaction would outlast the test. */
+    @ParameterizedTest
+    @ValueSource(strings = {"step", "use", "step-around-use", "sender"})
+    void theWaysToLockFollowEachOtherWithoutAWait(String first) throws Exception {
+        locks.component().getConfiguration().setTimeout(3_600_000L);
+        start(locks);
+
+        inTransaction(() -> {
+            for (String way : List.of(first, "use", "use", "step-around-use", "lock", "policy", "use", "part")) {
+                run(locks, way, account);
+            }
+            return true;
+        });
+
+        assertThat(leases).containsOnly(leases.get(0));
         locks.awaitFree(account);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.schedule;
 
+import java.util.List;
 import static io.camelredlock.component.Internals.engineOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,6 +75,9 @@ final class TickWarningsIT extends TwoTickingContexts {
 
     @Test
     void aConsumerWithoutAScheduleIsWarnedOf() throws Exception {
+ for (String id : List.of("interval", "period", "quartz", "timer", "nested")) {
+ first.context.getPropertiesComponent().addInitialProperty("camel.redlock.acknowledged." + id, "shared-job-name");
+ }
         try (CapturedLog log = new CapturedLog()) {
             first.start(TestRoutes.of(r -> {
                 r.from("timer:e?delay=1h").routeId("interval").to(step);

@@ -63,8 +63,7 @@ final class ReentryIT extends OneShop {
         shop.awaitFree(a);
         shop.inTransaction(() -> {
             nested.run();
-            assertThat(shop.key(a).isPresent())
-                    .isEqualTo(!CALLS.contains(outer) || List.of(outer, inner).contains("annotation"));
+            assertThat(shop.key(a)).isPresent();
         });
 
         assertThat(shop.rows(a)).isEqualTo(2);
