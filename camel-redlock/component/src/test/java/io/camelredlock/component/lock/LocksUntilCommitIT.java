@@ -101,7 +101,7 @@ final class LocksUntilCommitIT extends OneLockContext {
         r.from("seda:release").to(step + "&operation=release");
         r.from("direct:threads").to("direct:step").threads(1).log("elsewhere");
         r.from("direct:step-around-use").to(step).split(r.constant("1,2")).process(part -> run(locks, "use", account));
- r.from("direct:minHold").to(step + "&minHold=50ms", "direct:work");
+        r.from("direct:minHold").to(step + "&minHold=50ms", "direct:work");
         r.from("direct:transacted").transacted("required").to("direct:step");
         r.from("direct:around").to(step, "direct:transaction");
         r.from("direct:transaction").transacted("required").to("direct:work");

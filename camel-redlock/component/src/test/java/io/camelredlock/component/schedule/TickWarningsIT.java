@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.schedule;
 
-import java.util.List;
 import static io.camelredlock.component.Internals.engineOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
+import java.util.List;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.component.quartz.QuartzComponent;
 import org.junit.jupiter.api.Tag;
@@ -75,9 +75,11 @@ final class TickWarningsIT extends TwoTickingContexts {
 
     @Test
     void aConsumerWithoutAScheduleIsWarnedOf() throws Exception {
- for (String id : List.of("interval", "period", "quartz", "timer", "nested")) {
- first.context.getPropertiesComponent().addInitialProperty("camel.redlock.acknowledged." + id, "shared-job-name");
- }
+        for (String id : List.of("interval", "period", "quartz", "timer", "nested")) {
+            first.context
+                    .getPropertiesComponent()
+                    .addInitialProperty("camel.redlock.acknowledged." + id, "shared-job-name");
+        }
         try (CapturedLog log = new CapturedLog()) {
             first.start(TestRoutes.of(r -> {
                 r.from("timer:e?delay=1h").routeId("interval").to(step);

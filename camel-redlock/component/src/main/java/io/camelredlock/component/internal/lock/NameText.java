@@ -75,7 +75,7 @@ final class NameText {
                             + " cannot name a lock, because it has no text of its own: use its id, or give it a toString() or a type converter");
         }
         if (isHash) {
-            ToStringNameWarning.hashNamesLock(read.getClass());
+            DefaultTextCheck.hashNamesLock(read.getClass());
         }
         return text;
     }
