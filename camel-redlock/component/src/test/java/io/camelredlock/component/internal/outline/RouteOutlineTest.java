@@ -70,9 +70,9 @@ final class RouteOutlineTest extends WithoutRedis {
                 .idempotentRepository("#bean:keys")
                 .log("works"));
 
-        assertThat(outline.underLease())
-                .map(step -> step.definition.getShortName())
-                .containsExactly("idempotentConsumer", "log");
+        assertThat(outline.root().nested().filter(step -> step.is("idempotentConsumer")))
+                .map(OutlineStep::takesLease)
+                .containsExactly(false, true);
     }
 
     @ParameterizedTest

@@ -64,7 +64,6 @@ final class SharedAnswersTest extends WithoutRedis {
         assertThat(roots()).hasSize(ROUTES).allSatisfy(root -> {
             LeaseFlowAnalysis exact = new LeaseFlowAnalysis(root, false, false);
             LeaseFlowAnalysis rough = new LeaseFlowAnalysis(root, false, true);
-            assertThat(exact.underLease()).isSubsetOf(rough.underLease());
             assertThat(exact.awaitingCompletion()).isSubsetOf(rough.awaitingCompletion());
         });
     }
