@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.camel;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,7 +68,7 @@ public final class EndpointInspector {
      * of {@code file}. The scheme would not do, because an application chooses the names of its components.
      */
     public static boolean isOf(Endpoint endpoint, String... kinds) {
-        return Stream.of(kinds).anyMatch(kindsOf(endpoint)::contains);
+        return !Collections.disjoint(kindsOf(endpoint), Arrays.asList(kinds));
     }
 
     public static List<String> kindsOf(Endpoint endpoint) {
