@@ -10,6 +10,7 @@ import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
 import io.camelredlock.component.internal.outline.StepSearch;
+import io.camelredlock.component.internal.outline.StepUris;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import io.camelredlock.core.LeaseLostException;
 import java.util.List;
@@ -24,7 +25,7 @@ final class HandlerBehindQueue {
 
     private static final StepSearch SENDS_TO_QUEUE = StepSearch.of(
             OutlineStep::isAwaited,
-            step -> step.targets.stream().anyMatch(target -> UnawaitedWork.isQueue(step.context(), target)));
+            step -> step.targets.stream().anyMatch(target -> StepUris.isQueue(step.context(), target)));
     private static final StepSearch CATCH_ALLS =
             StepSearch.anywhere(step -> NextHandler.isCatchAll(step, LeaseLostException.class));
     private static final StepSearch NAMING_HANDLERS =
@@ -42,7 +43,7 @@ final class HandlerBehindQueue {
         return outline.awaitingCompletion(SENDS_TO_QUEUE).stream()
                 .filter(OutlineStep::isAwaited)
                 .flatMap(send -> send.targets.stream()
-                        .filter(target -> UnawaitedWork.isQueue(send.context(), target)
+                        .filter(target -> StepUris.isQueue(send.context(), target)
                                 && !UnawaitedWork.waitsForReader(send, target)))
                 .flatMap(queue -> outlines.links().readersOf(queue).stream())
                 .flatMap(reader -> outlines.find(reader).stream())

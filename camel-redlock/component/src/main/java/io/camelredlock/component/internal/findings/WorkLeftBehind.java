@@ -9,6 +9,7 @@ import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
 import io.camelredlock.component.internal.outline.StepSearch;
+import io.camelredlock.component.internal.outline.StepUris;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ final class WorkLeftBehind {
             "Remove its parallelProcessing or executorService");
 
     private static final StepSearch SENDS = StepSearch.anywhere(step -> step.is("setExchangePattern")
-            || step.targets.stream().anyMatch(target -> UnawaitedWork.isQueue(step.context(), target)));
+            || step.targets.stream().anyMatch(target -> StepUris.isQueue(step.context(), target)));
 
     private WorkLeftBehind() {}
 
@@ -61,7 +62,7 @@ final class WorkLeftBehind {
                 expectsReply = "InOut".equals(set.getPattern());
             }
             for (OutlineStep.Target target : step.targets) {
-                if (UnawaitedWork.isQueue(route.getCamelContext(), target)
+                if (StepUris.isQueue(route.getCamelContext(), target)
                         && !target.uri().startsWith("stub:")) {
                     risks.addAll(ofSend(route, target, waits(step, target, expectsReply)));
                 }
