@@ -100,13 +100,18 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
                 .toLowerCase(Locale.ROOT);
     }
 
-    /** See src-docs/reference/known-issues.md#a-good-part-is-also-set-aside. */
+    /**
+     * A tick has no item, so its catch-alls get our failure. For the rest, see
+     * src-docs/reference/known-issues.md#a-good-part-is-also-set-aside.
+     */
     boolean maySetGoodPartAside() {
-        return source == Source.TICK
-                ? shape == Shape.BREAKER
-                        || shape == Shape.BREAKER_IN_SPLIT
-                        || (shape == Shape.TRANSACTED && handler == Handler.CONTINUED)
-                : hold == Hold.WRAPS_INTERRUPT && shape.sendsUnseen() && handler.takesAll();
+        if (source != Source.TICK) {
+            return hold == Hold.WRAPS_INTERRUPT && shape.sendsUnseen() && handler.takesAll();
+        }
+        boolean hasCatchAll = handler.takesAll() || shape == Shape.CATCH_ALL;
+        return shape == Shape.BREAKER
+                || shape == Shape.BREAKER_IN_SPLIT
+                || (hasCatchAll && handler != Handler.DEAD_LETTERS_BUT_OURS);
     }
 
     /**
