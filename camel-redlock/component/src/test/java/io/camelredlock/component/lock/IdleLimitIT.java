@@ -105,7 +105,11 @@ final class IdleLimitIT extends OneLockContext {
         r.from("direct:redelivered")
                 .errorHandler(r.defaultErrorHandler().maximumRedeliveries(-1).redeliveryDelay(200))
                 .to(lock("redelivered"))
-                .validate(exchange -> workMayEnd.getCount() == 0);
+                .process(exchange -> {
+                    if (workMayEnd.getCount() > 0) {
+                        throw new IllegalStateException("not yet");
+                    }
+                });
         r.from("direct:manual-at-work").to(lock("manual-at-work?scope=manual")).process(work);
         r.from("direct:kept").to(lock("kept"));
         r.from("file:" + inbox + "?sortBy=file:name&readLock=idempotent&idempotentRepository=#keys"

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.seda.SedaComponent;
 import org.apache.camel.spring.spi.SpringTransactionPolicy;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +83,7 @@ final class LocksUntilCommitIT extends OneLockContext {
         for (LockContext member : members) {
             member.context.getRegistry().bind("required", new SpringTransactionPolicy(manager));
             member.context.getRegistry().bind("jta", Narayana.manager());
+            member.context.getComponent("seda", SedaComponent.class).setDefaultPollTimeout(10);
             member.start(TestRoutes.of(this::routes));
         }
     }
