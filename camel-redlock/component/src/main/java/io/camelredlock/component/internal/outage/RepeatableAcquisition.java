@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -16,16 +15,13 @@ import org.jspecify.annotations.Nullable;
  * A request for a lock or a permit that {@link WaitingRoom} can withdraw during an outage, and send again afterwards.
  *
  * @param isExclusive false for a permit, whose holders work side by side and so have no order
- * @param engine sends a request, and completes its future on {@code threads}
+ * @param engine sends a request
  */
 public record RepeatableAcquisition(
-        LeaseRequest request,
-        boolean isExclusive,
-        Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine,
-        Executor threads) {
+        LeaseRequest request, boolean isExclusive, Function<LeaseRequest, CompletableFuture<Optional<Lease>>> engine) {
 
     RepeatableAcquisition within(Duration timeout) {
-        return new RepeatableAcquisition(request.timeout(timeout), isExclusive, engine, threads);
+        return new RepeatableAcquisition(request.timeout(timeout), isExclusive, engine);
     }
 
     /**
@@ -38,21 +34,10 @@ public record RepeatableAcquisition(
         try {
             CompletableFuture<Optional<Lease>> acquiring = engine.apply(request.timeout(timeout));
             withdrawn.thenRun(() -> acquiring.cancel(true));
-            // A quick answer must not continue the route on the asking thread, which may be the timer.
-            Thread asker = Thread.currentThread();
-            acquiring.whenCompleteAsync(
-                    (lease, failure) -> callback.accept(failure == null ? lease : Optional.empty(), failure),
-                    task -> runOff(asker, task));
+            acquiring.whenComplete(
+                    (lease, failure) -> callback.accept(failure == null ? lease : Optional.empty(), failure));
         } catch (RuntimeException refused) {
-            threads.execute(() -> callback.accept(Optional.empty(), refused));
-        }
-    }
-
-    private void runOff(Thread asker, Runnable task) {
-        if (Thread.currentThread().equals(asker)) {
-            threads.execute(task);
-        } else {
-            task.run();
+            callback.accept(Optional.empty(), refused);
         }
     }
 }

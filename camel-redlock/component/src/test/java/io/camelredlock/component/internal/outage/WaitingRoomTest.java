@@ -263,11 +263,8 @@ class WaitingRoomTest {
     }
 
     private CompletableFuture<Optional<Lease>> enter(String name, Duration timeout) {
-        RepeatableAcquisition acquisition = new RepeatableAcquisition(
-                redlock.request(name).timeout(timeout),
-                true,
-                this::ask,
-                task -> cluster.time().schedule(task, 0));
+        RepeatableAcquisition acquisition =
+                new RepeatableAcquisition(redlock.request(name).timeout(timeout), true, this::ask);
         return room.enter(acquisition, limit, heldFor -> {}, now -> routeStops, now -> false);
     }
 
