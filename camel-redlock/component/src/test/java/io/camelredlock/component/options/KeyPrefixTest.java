@@ -37,7 +37,8 @@ final class KeyPrefixTest {
     void aServiceWithoutAPrefixStopsTheStart() {
         assertThatThrownBy(this::startWithService)
                 .hasStackTraceContaining("keyPrefix is not set")
-                .hasStackTraceContaining("must write redlock:");
+                .hasStackTraceContaining("must write redlock:")
+                .hasStackTraceContaining("key-prefix: \"redlock:\"");
     }
 
     @ParameterizedTest

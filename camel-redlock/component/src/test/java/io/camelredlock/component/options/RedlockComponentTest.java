@@ -11,9 +11,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.HandoverRefusedException;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.options.EngineOptions;
+import io.camelredlock.component.internal.options.SharedEngineOptionCheck;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -124,6 +126,20 @@ final class RedlockComponentTest {
         context.start();
 
         assertThat(engineOf(component)).isSameAs(viewsOf(service).member().engine());
+    }
+
+    @Test
+    void acceptsThePrefixThatAnEmbeddedServiceHasByDefault() {
+        RedlockConfiguration embedded = new RedlockConfiguration();
+        embedded.setNodes("embedded");
+        RedlockConfiguration own = component.getConfiguration();
+
+        own.setKeyPrefix("redlock:");
+        SharedEngineOptionCheck.check(own, embedded);
+
+        own.setKeyPrefix("app:");
+        assertThatThrownBy(() -> SharedEngineOptionCheck.check(own, embedded))
+                .hasMessageContaining("keyPrefix 'app:' where the service has 'redlock:'");
     }
 
     @Test

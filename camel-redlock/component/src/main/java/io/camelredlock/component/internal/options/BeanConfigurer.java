@@ -6,8 +6,6 @@ import io.camelredlock.component.RedlockConfigurationConfigurer;
 import io.camelredlock.component.RedlockIdempotentRepositoryConfigurer;
 import io.camelredlock.component.RedlockLeadershipPolicyConfigurer;
 import io.camelredlock.component.RedlockPolicyConfigurer;
-import java.util.List;
-import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ExtendedPropertyConfigurerGetter;
 import org.apache.camel.spi.PropertyConfigurer;
 
@@ -16,26 +14,10 @@ import org.apache.camel.spi.PropertyConfigurer;
  * configurer alone cannot read a duration such as {@code 30d} into a {@code long}. Camel finds the subclass for each
  * bean in {@code META-INF/services}.
  */
-public abstract class BeanConfigurer extends OptionConfigurer {
-
-    private final List<String> names;
+public abstract class BeanConfigurer extends StrictConfigurer {
 
     private <T extends PropertyConfigurer & ExtendedPropertyConfigurerGetter> BeanConfigurer(T generated) {
-        super(generated);
-        names = namesOf(generated);
-    }
-
-    public List<String> names() {
-        return names;
-    }
-
-    /** Throws for an unknown option, because Camel ignores it unless the binding is mandatory. */
-    @Override
-    public boolean configure(CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
-        if (!super.configure(context, target, name, value, ignoreCase)) {
-            throw new IllegalArgumentException(UnknownOption.describe(name, names));
-        }
-        return true;
+        super(generated, namesOf(generated));
     }
 
     /** For the cluster service. */

@@ -21,6 +21,7 @@ public final class SharedEngineOptionCheck {
 
     public static void check(RedlockConfiguration givenToComponent, RedlockConfiguration givenToService) {
         RedlockConfiguration service = normalized(Preset.applyTo(givenToService), givenToService);
+        service.setKeyPrefix(KeyPrefix.of(service)); // An embedded service has a default.
         RedlockConfiguration component = normalized(givenToComponent, service);
         List<String> conflicts = OptionConfigurer.namesOf(OPTIONS).stream()
                 .filter(option -> isSet(option, component) && differs(option, component, service))

@@ -5,6 +5,8 @@ import static io.camelredlock.component.fixture.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 import java.util.HashMap;
 import java.util.Map;
@@ -120,6 +122,44 @@ final class UnknownOptionTest {
         try (CamelContext context = new DefaultCamelContext()) {
             assertThat(new PropertiesAndEnvironment(context, variables, new Properties()).service())
                     .isPresent();
+        }
+    }
+
+    /** Without its fail-fast mode, Camel swallows a refusal and drops all later options of that object. */
+    @ParameterizedTest
+    @CsvSource({
+        "camel.component.redlock.pool-size, poolSize is not an option",
+        "camel.component.redlock.address-lag, has no unit",
+        "camel.beans.orders.processorName, processorName is not an option",
+        "camel.beans.orders.retention, has no unit"
+    })
+    @Tag("camel-contract")
+    void aRefusalStopsCamelMainWithoutFailFast(String key, String refusal) {
+        Main main = new Main();
+        main.addInitialProperty("camel.main.autoConfigurationFailFast", "false");
+        main.addInitialProperty("camel.beans.orders", "#class:" + RedlockIdempotentRepository.class.getName());
+        main.addInitialProperty(key, "10");
+        try {
+            assertThatThrownBy(main::start).hasStackTraceContaining(refusal);
+        } finally {
+            main.stop();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"camel.component.*.?queueSize", "camel.component.redlock.?queue-size"})
+    @Tag("camel-contract")
+    void anUnknownOptionInCamelsOptionalFormIsSkipped(String key) {
+        Main main = new Main();
+        main.addInitialProperty(key, "5");
+        main.addInitialProperty("camel.component.redlock.ttl", "15s");
+        try {
+            main.start();
+
+            RedlockComponent component = main.getCamelContext().getComponent("redlock", RedlockComponent.class);
+            assertThat(component.getConfiguration().getTtl()).isEqualTo(15_000);
+        } finally {
+            main.stop();
         }
     }
 }
