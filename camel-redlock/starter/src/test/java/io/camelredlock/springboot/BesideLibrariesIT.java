@@ -11,10 +11,16 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import net.example.LibraryAutoConfiguration;
+import org.apache.camel.CamelContext;
 import org.apache.camel.ProducerTemplate;
+import org.apache.camel.cluster.CamelClusterService;
+import org.apache.camel.impl.cluster.ClusteredRouteController;
+import org.example.ServiceLibrary;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -50,6 +56,38 @@ final class BesideLibrariesIT {
     }
 
     @EnableAutoConfiguration
+    @ImportAutoConfiguration(ServiceLibrary.class)
+    static class WithServiceLibrary {}
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theServiceOfALibraryIsTheOnlyOneAndGivesTheEngine(boolean hasNodes) {
+        try (ConfigurableApplicationContext spring = start(
+                WithServiceLibrary.class,
+                hasNodes
+                        ? "camel.cluster.redlock.nodes=" + redis.addresses()
+                        : "camel.cluster.redlock.enabled=false")) {
+            assertThat(spring.getBeanNamesForType(CamelClusterService.class)).containsExactly("libraryService");
+            assertThat(spring.getBean(Redlock.class))
+                    .isSameAs(spring.getBean(RedlockClusterService.class).redlock());
+        }
+    }
+
+    /** Without that controller, each member would run every route. */
+    @Test
+    void camelsClusteredControllerFindsTheServiceOfTheStarter() {
+        try (ConfigurableApplicationContext spring = start(
+                Plain.class,
+                "camel.cluster.redlock.nodes=" + redis.addresses(),
+                "camel.clustered.controller.enabled=true",
+                "camel.clustered.controller.namespace=all")) {
+            assertThat(spring.getBean(CamelContext.class).getRouteController())
+                    .isInstanceOf(ClusteredRouteController.class);
+            assertThat(spring.getBeanNamesForType(CamelClusterService.class)).containsExactly("redlockClusterService");
+        }
+    }
+
+    @EnableAutoConfiguration
     static class WithContainer {
 
         /** Only tells Spring Boot the address of the test's Redis, so that the test needs no container engine. */
@@ -81,7 +119,6 @@ final class BesideLibrariesIT {
     @EnableAutoConfiguration
     static class Plain {}
 
-    /** The starter cannot know at the time of its conditions that no auto-configuration will supply a Redis. */
     @Test
     void anEnabledServiceForWhichNobodySuppliesARedisFailsTheStart() {
         assertThatThrownBy(() -> new SpringApplicationBuilder(Plain.class)

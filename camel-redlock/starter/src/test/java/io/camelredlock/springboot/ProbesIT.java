@@ -61,6 +61,21 @@ final class ProbesIT {
         }
     }
 
+    /** The manual advises this list, because Spring Boot gives a declared group without one all indicators. */
+    @Test
+    void aDeclaredGroupWithTheAdvisedListFollowsTheApplicationAndRedisOnly() throws Exception {
+        try (ConfigurableApplicationContext spring = start(
+                "management.endpoint.health.group.readiness.show-components=always",
+                "management.endpoint.health.group.readiness.include=readinessState,redlockReadiness")) {
+            assertThat(new ActuatorClient(spring)
+                            .at("/actuator/health")
+                            .get("/readiness")
+                            .body())
+                    .contains("\"readinessState\"", "\"redlockReadiness\"")
+                    .doesNotContain("diskSpace");
+        }
+    }
+
     private ConfigurableApplicationContext start(String... properties) {
         return new SpringApplicationBuilder(Application.class)
                 .properties(

@@ -3,6 +3,7 @@ package io.camelredlock.springboot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.RedlockClusterService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -150,6 +151,9 @@ final class PropertyCheckTest {
             partitions.land: [se, no, dk]    | partitions.land[1]
             partitions.release: [&new 1.10]  | partitions.release[0]
             clusterId: off                   | clusterId
+            password: 0123456                | password
+            key-prefix: 1_000                | key-prefix
+            partitions.store: [7, &old 010]  | partitions.store[1]
             password: 123456e2               | password
             """)
     void refusesTextThatYamlHasChanged(String line, String name) throws IOException {
@@ -165,11 +169,28 @@ final class PropertyCheckTest {
                 "partitions.store: [1, 20]",
                 "partitions.shard: 30",
                 "password: 1234",
+                "password: 0 # none",
+                "database: 010",
                 "balance: yes",
                 "drift-factor: 0.010"
             })
     void acceptsTextThatYamlKeepsAndOtherTypes(String line) throws IOException {
         withYaml(line).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "attributes: {}",
+                "partitions: {}",
+                "ttl: 5s\ncamel.redlock.acknowledged: {}",
+                "ttl: 5s\ncamel.redlock.acknowledged:"
+            })
+    void acceptsAnEmptyMap(String lines) throws IOException {
+        withYaml(lines)
+                .withConfiguration(AutoConfigurations.of(RedlockClusterServiceAutoConfiguration.class))
+                .withPropertyValues("camel.cluster.redlock.nodes=embedded")
+                .run(context -> assertThat(context).hasSingleBean(RedlockClusterService.class));
     }
 
     private static String refusalOf(ApplicationContextRunner mistaken) {
