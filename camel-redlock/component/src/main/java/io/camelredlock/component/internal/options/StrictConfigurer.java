@@ -8,6 +8,8 @@ import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spi.PropertyConfigurerGetter;
 import org.apache.camel.support.LifecycleStrategySupport;
 import org.apache.camel.util.StringHelper;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Refuses an unknown option, which Camel ignores unless the binding is mandatory. Each refusal also fails the start of
@@ -15,6 +17,8 @@ import org.apache.camel.util.StringHelper;
  * options of the object, so that a repository could run with the default retention.
  */
 public class StrictConfigurer extends OptionConfigurer {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StrictConfigurer.class);
 
     private final List<String> names;
 
@@ -40,6 +44,8 @@ public class StrictConfigurer extends OptionConfigurer {
             return isKnown;
         } catch (RuntimeException refusal) {
             if (!context.isStarted()) {
+                // The start may fail sooner for lack of a dropped option, and that error would hide this one.
+                LOG.error("{}: {}", target.getClass().getSimpleName(), refusal.getMessage());
                 context.addLifecycleStrategy(new FailedStart(refusal));
             }
             throw refusal;
