@@ -45,6 +45,7 @@ record Declaration(String classFile, String name, Set<String> tags, Set<String> 
                 String folder = file.getPackageName().toString().replace('.', '/');
                 for (Tree type : file.getTypeDecls()) {
                     if (type instanceof ClassTree outermost
+                            && outermost.getKind() != Tree.Kind.INTERFACE
                             && !outermost.getModifiers().getFlags().contains(Modifier.ABSTRACT)) {
                         String classFile = folder + "/" + outermost.getSimpleName() + ".class";
                         collect(new Declaration(classFile, "", Set.of(), Set.of()), outermost, tests);
