@@ -13,6 +13,7 @@ import io.camelredlock.core.internal.round.NodeGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Lets an operator see locks and free one. {@link Redlock#admin} returns it. Thread-safe. */
 public final class Admin {
@@ -30,11 +31,17 @@ public final class Admin {
         this.registry = registry;
     }
 
-    /** Returns the leases that this engine holds, the oldest first, without leaderships. It does not contact Redis. */
+    /**
+     * Returns the leases that this engine holds, the oldest first, and then those that it has lost and {@linkplain
+     * LeaseReport#isClaim claims}. It leaves out leaderships, and does not contact Redis.
+     */
     public List<LeaseReport> leases() {
         Map<Resource, Integer> waiters = registry.waitersByResource();
-        return leases.held().stream()
-                .filter(lease -> lease.space() != Resource.Space.LEADERSHIP && lease.isValid())
+        List<HeldLease> valid =
+                leases.held().stream().filter(HeldLease::isValid).toList();
+        return Stream.concat(valid.stream(), leases.claimed().stream())
+                .distinct()
+                .filter(lease -> lease.space() != Resource.Space.LEADERSHIP)
                 .map(lease -> report(lease, waiters))
                 .toList();
     }
@@ -49,7 +56,8 @@ public final class Admin {
                 lease.state().age(),
                 resources.stream()
                         .mapToInt(resource -> waiters.getOrDefault(resource, 0))
-                        .sum());
+                        .sum(),
+                lease.isClaimed());
     }
 
     /**

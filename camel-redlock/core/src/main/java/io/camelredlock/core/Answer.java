@@ -12,7 +12,7 @@ import java.util.List;
  * @param present for HELD, the grant that blocks; for {@link Verb#FORCE}, the removed grant; for {@link #MARKED}, the
  *     mark
  * @param reason for LOST, INELIGIBLE and FAILED, the cause, worded for operators; for GRANTED, {@link #NEW},
- *     {@link #MARKED} or empty; otherwise empty
+ *     {@link #MARKED} or empty; for HELD, {@link #CLAIMED} or empty; otherwise empty
  * @param evidence the state of the node's data and clock
  * @param members for {@link Verb#STAND}, the registered members; otherwise empty, unless the {@link Verb} says so
  */
@@ -33,6 +33,15 @@ public record Answer(
 
     /** The reason of a {@link #grantedMarked} answer. */
     public static final String MARKED = "marked";
+
+    /** The reason of an answer for which {@link #isClaim} holds. */
+    public static final String CLAIMED = "claimed";
+
+    /** The reason of a {@link #failed} answer when a key of the command has another type than ours. */
+    public static final String FOREIGN_TYPE = "a key is of a foreign type (WRONGTYPE)";
+
+    /** Begins the reason of an {@link #ineligible} answer when a fencing counter is out of range. */
+    public static final String BAD_COUNTER = "counter: ";
 
     private static final Present NOBODY = new Present("", 0);
 
@@ -125,6 +134,16 @@ public record Answer(
 
     private static Answer without(Outcome outcome, String reason) {
         return new Answer(outcome, List.of(), NOBODY, reason, Evidence.NONE, List.of());
+    }
+
+    /** Returns a copy of a {@link #held} answer which says that a claim blocks, and no lease. */
+    public Answer claimed() {
+        return new Answer(outcome, fences, present, CLAIMED, evidence, members);
+    }
+
+    /** Whether a claim blocks: its member has lost the lease, and keeps others out until its work ends. */
+    public boolean isClaim() {
+        return outcome == Outcome.HELD && reason.equals(CLAIMED);
     }
 
     /** Returns a copy with this evidence. */

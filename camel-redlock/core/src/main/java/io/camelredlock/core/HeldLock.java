@@ -14,9 +14,15 @@ import java.util.OptionalLong;
  * @param grant a short text that names this one grant for {@link Admin#forceRelease}. It is no secret
  * @param fencingToken empty if fencing is off, or if another library wrote the key
  * @param remaining the longest time to live among its keys; {@link LeaseRequest#FOREVER} if one does not expire
+ * @param isClaim whether the member has lost its lease in an outage, and only keeps others out until its work ends
  */
 public record HeldLock(
-        Resource resource, String memberId, String grant, OptionalLong fencingToken, Duration remaining) {
+        Resource resource,
+        String memberId,
+        String grant,
+        OptionalLong fencingToken,
+        Duration remaining,
+        boolean isClaim) {
 
     private static final int TOKENS_PER_MILLISECOND = 1024;
 

@@ -13,9 +13,16 @@ import java.util.List;
  * @param grant see {@link HeldLock#grant}
  * @param age how long this engine has held the lease
  * @param waiters how many acquisitions of this engine wait, summed over the resources
+ * @param isClaim whether an outage has ended the lease, and this member keeps others out until its work ends
  */
 public record LeaseReport(
-        Lease lease, List<Resource> resources, List<Long> fencingTokens, String grant, Duration age, int waiters) {
+        Lease lease,
+        List<Resource> resources,
+        List<Long> fencingTokens,
+        String grant,
+        Duration age,
+        int waiters,
+        boolean isClaim) {
 
     public LeaseReport {
         resources = List.copyOf(resources);

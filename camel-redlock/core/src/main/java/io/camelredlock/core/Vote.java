@@ -33,7 +33,9 @@ public record Vote(String node, Kind kind, Answer answer) {
         return switch (kind) {
             case GRANTED -> node + " agreed";
             case HELD ->
-                node + " is held" + (answer.holder().isEmpty() ? "" : " by " + LogEscaping.of(answer.holder()));
+                node
+                        + (answer.isClaim() ? " is claimed" : " is held")
+                        + (answer.holder().isEmpty() ? "" : " by " + LogEscaping.of(answer.holder()));
             case LOST -> node + ": " + lostReason();
             case INELIGIBLE, FAILED, UNANSWERED -> node + ": " + LogEscaping.of(answer.reason());
         };

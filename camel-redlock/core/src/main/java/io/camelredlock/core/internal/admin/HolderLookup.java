@@ -54,7 +54,8 @@ public final class HolderLookup {
                 member,
                 GrantIds.ofHashes(naming.stream().map(answer -> answer.present().grant())),
                 isFencing && !member.isEmpty() ? fencingToken(naming) : OptionalLong.empty(),
-                InspectRound.remaining(votes.list(), member));
+                InspectRound.remaining(votes.list(), member),
+                naming.stream().anyMatch(Answer::isClaim));
     }
 
     /**

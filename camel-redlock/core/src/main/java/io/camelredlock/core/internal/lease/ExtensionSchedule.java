@@ -128,6 +128,11 @@ final class ExtensionSchedule {
         return Duration.ofNanos(Math.min(Math.max(ttl, left.toNanos()), allowed));
     }
 
+    /** Returns what is left of {@code maxHold}, which has no end while watched work runs. */
+    long holdLeftNanos() {
+        return lookAtWork() ? LeaseRequest.FOREVER.toNanos() : holdUntil - timers.nowNotAhead();
+    }
+
     /**
      * Returns whether watched work runs. If so, the time since the last extension does not count towards {@code
      * maxHold}.

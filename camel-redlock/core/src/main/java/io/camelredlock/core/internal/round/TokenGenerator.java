@@ -9,6 +9,7 @@ import java.util.random.RandomGenerator;
 public final class TokenGenerator {
 
     private static final HexFormat HEX = HexFormat.of();
+    private static final int SHARED_DIGITS = 16;
 
     private TokenGenerator() {}
 
@@ -17,5 +18,16 @@ public final class TokenGenerator {
         byte[] bits = new byte[16];
         random.nextBytes(bits);
         return new Token(HEX.formatHex(bits));
+    }
+
+    /** Makes the token of a claim from a new one: half of its digits, and a sign by which the nodes know it (S-X). */
+    public static Token ofClaim(Token random) {
+        return new Token(random.value().substring(0, SHARED_DIGITS) + "!");
+    }
+
+    /** Makes a token that passes the claim. It has the usual form, because a hand-over string takes no other. */
+    public static Token ofHeir(Token claim, Token random) {
+        return new Token(
+                claim.value().substring(0, SHARED_DIGITS) + random.value().substring(SHARED_DIGITS));
     }
 }

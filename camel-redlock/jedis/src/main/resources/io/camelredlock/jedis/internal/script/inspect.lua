@@ -1,6 +1,6 @@
 -- Reads the holder and writes nothing. A grant is named by the SHA-1 of its token, which stays secret.
 --
--- Lines   OK, if nobody holds | HELD counter grant ms-left member
+-- Lines   OK, if nobody holds | HELD or CLAIMED, counter grant ms-left member
 
 --include head
 --include meta
@@ -22,7 +22,7 @@ local function inspect()
   end
   local stored = metas[1].counter
   local counter = stored and #stored < 19 and string.match(stored, '^%d+$') or '0' -- the member reads it into 64 bits
-  return verdict('HELD', counter .. ' ' .. redis.sha1hex(token) .. ' ' .. holder, unrecordedEnd)
+  return verdict(heldOrClaimed(token), counter .. ' ' .. redis.sha1hex(token) .. ' ' .. holder, unrecordedEnd)
 end
 
 return reply('OK', runCommands(inspect))
