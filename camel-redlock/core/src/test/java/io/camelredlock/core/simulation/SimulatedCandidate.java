@@ -93,7 +93,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
 
     /** The term that began since the last call, or null. */
     @Nullable
-    Claim newTerm() {
+    Holding newTerm() {
         if (steps == clock().steps()) {
             return null; // it has done nothing since
         }
@@ -184,7 +184,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
     }
 
     /** One term. */
-    private final class Leadership implements Claim {
+    private final class Leadership implements Holding {
         private final long token;
         private final int term = terms;
 

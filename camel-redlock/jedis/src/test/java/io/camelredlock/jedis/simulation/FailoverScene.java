@@ -21,7 +21,7 @@ import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.Routes;
 import io.camelredlock.core.model.VirtualTime;
-import io.camelredlock.core.simulation.Claim;
+import io.camelredlock.core.simulation.Holding;
 import io.camelredlock.core.simulation.Figures;
 import io.camelredlock.core.simulation.Referee;
 import io.camelredlock.jedis.internal.topology.ShippedRoutes;
@@ -126,7 +126,7 @@ final class FailoverScene {
         return join().acquire(MAX_TTL);
     }
 
-    private record Term(LeaderElection election, long token) implements Claim {
+    private record Term(LeaderElection election, long token) implements Holding {
 
         @Override
         public Map<Resource, Long> tokens() {
@@ -225,7 +225,7 @@ final class FailoverScene {
             CompletionStage<Optional<Lease>> attempt = redlock.acquireAsync(request);
             attempt.thenAccept(granted -> {
                 lease = granted.orElseThrow();
-                referee.granted(Claim.of(lease), clock, name);
+                referee.granted(Holding.of(lease), clock, name);
             });
             return this;
         }

@@ -14,7 +14,7 @@ import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
-import io.camelredlock.core.simulation.Claim;
+import io.camelredlock.core.simulation.Holding;
 import io.camelredlock.core.simulation.Figures;
 import io.camelredlock.core.simulation.Referee;
 import java.time.Duration;
@@ -199,7 +199,7 @@ public final class RollingChange {
         }
 
         private void hold(Lease lease) {
-            referee.granted(Claim.of(lease), clock, "m");
+            referee.granted(Holding.of(lease), clock, "m");
             later(() -> {
                 lease.releaseAsync();
                 later(this::acquire);
