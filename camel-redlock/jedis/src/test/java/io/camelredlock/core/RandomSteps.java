@@ -21,7 +21,14 @@ final class RandomSteps {
             .toList();
     private static final List<Token> TOKENS =
             Stream.of("1", "2", "3").map(digit -> new Token(digit.repeat(32))).toList();
-    private static final List<Token> GRANTS = TOKENS.stream()
+
+    /** The token of each client's claim, of which that client is an heir. */
+    private static final List<Token> CLAIMS = Stream.of("1", "2", "3")
+            .map(digit -> new Token(digit.repeat(16) + "!"))
+            .toList();
+
+    private static final List<Token> GRANTS = Stream.of(
+                    CLAIMS.get(0), TOKENS.get(0), TOKENS.get(1), TOKENS.get(2), CLAIMS.get(1))
             .map(token -> new Token(new ModelStore.Own(token.value(), 0).name()))
             .toList();
 
@@ -70,7 +77,8 @@ final class RandomSteps {
 
     /** Applies one step to both servers and compares their answers. */
     void next(String where) {
-        switch (random.nextInt(31)) {
+        switch (random.nextInt(33)) {
+            case 31, 32 -> claim(where);
             case 29, 30 -> useNewName(where);
             case 28 -> changeSeal();
             case 0, 1, 2, 3, 4, 5, 6, 7 -> fault();
@@ -103,6 +111,28 @@ final class RandomSteps {
                     case 3 -> both.age(2 * CLOCK_STEP_MILLIS + 10);
                     default -> {}
                 }
+            }
+        }
+    }
+
+    /** One client loses its key, and claims the name before or after another has taken it. All then try their luck. */
+    private void claim(String where) {
+        List<Resource> name = List.of(resource());
+        List<Token> lost = List.of(TOKENS.get(0), CLAIMS.get(0));
+        both.deleteAll(name.get(0));
+        if (random.nextBoolean()) {
+            ask(command(Verb.ACQUIRE, name, TOKENS.subList(1, 2)), where);
+        }
+        ask(command(Verb.CLAIM, name, lost), where);
+        for (int steps = 0; steps < 6; steps++) {
+            switch (random.nextInt(8)) {
+                case 0 -> ask(command(Verb.MINT, name, TOKENS.subList(1, 2)), where);
+                case 1 -> ask(command(Verb.UNDO, name, TOKENS.subList(0, 2)), where);
+                case 2 -> ask(command(Verb.FORCE, name, List.of()), where);
+                case 3 -> ask(command(Verb.CLAIM, name, lost), where);
+                case 4 -> ask(command(Verb.RELEASE, name, lost), where);
+                case 5 -> fault();
+                default -> ask(command(Verb.ACQUIRE, name, tokens(Verb.ACQUIRE)), where);
             }
         }
     }
@@ -241,7 +271,7 @@ final class RandomSteps {
 
     private Command command(Verb verb, List<Resource> resources, List<Token> tokens) {
         List<Long> numbers = resources.stream().map(each -> number()).toList();
-        boolean isNumbered = NodeTrust.reliesOnKeptGrants(verb) && verb != Verb.VERIFY;
+        boolean isNumbered = verb == Verb.CLAIM || (NodeTrust.reliesOnKeptGrants(verb) && verb != Verb.VERIFY);
         return new Command(
                 verb, resources, tokens, ttl(), isNumbered ? numbers : List.of(), "member-" + random.nextInt(3));
     }
@@ -258,7 +288,10 @@ final class RandomSteps {
         return resources;
     }
 
-    /** An adoption gets the new token and then the old ones, a release all issued tokens, and any other command one. */
+    /**
+     * An adoption gets the new token and then the old ones, a release all issued tokens, a claim those and then its
+     * own, and any other command one.
+     */
     private List<Token> tokens(Verb verb) {
         List<Token> all = new ArrayList<>(TOKENS);
         Collections.shuffle(all, random);
@@ -266,6 +299,7 @@ final class RandomSteps {
             case INSPECT -> List.of();
             case FORCE -> GRANTS.subList(0, random.nextInt(GRANTS.size() + 1));
             case ADOPT -> all.subList(0, 2 + random.nextInt(2));
+            case CLAIM -> List.of(all.get(0), CLAIMS.get(TOKENS.indexOf(all.get(0))));
             case RELEASE, UNDO -> all.subList(0, 1 + random.nextInt(3));
             default -> all.subList(0, 1);
         };

@@ -116,6 +116,11 @@ public final class ClientClock implements Ticker, Scheduler {
         return pausedUntil < time.nanos();
     }
 
+    /** Whether it has run without a pause from that time on. */
+    public boolean isAwakeSince(long nanos) {
+        return pausedUntil <= nanos;
+    }
+
     public boolean isPaused() {
         return pausedUntil > time.nanos();
     }

@@ -14,6 +14,8 @@ final class ModelWire {
     private LongSupplier delayNanos = () -> 200_000;
     private long lastArrival;
     private long lastReply;
+    private long slowNanos = Long.MAX_VALUE;
+    private long troubleNanos;
     private int connection;
     private boolean isFrozen;
     private boolean repliesLost;
@@ -27,9 +29,32 @@ final class ModelWire {
         delayNanos = eachWayNanos;
     }
 
+    /** Counts a message that takes longer as trouble. */
+    void expectWithin(long eachWayNanos) {
+        slowNanos = eachWayNanos;
+    }
+
+    /** Notes that a command could not get through at this moment. */
+    void noteTrouble() {
+        troubleNanos = Math.max(troubleNanos, time.nanos());
+    }
+
+    boolean isWellSince(long nanos) {
+        return !isFrozen && !repliesLost && troubleNanos <= nanos;
+    }
+
+    private long arrival(long afterNanos) {
+        long arrival = Math.max(afterNanos, time.nanos() + delayNanos.getAsLong());
+        if (arrival - time.nanos() > slowNanos) {
+            troubleNanos = Math.max(troubleNanos, arrival);
+        }
+        return arrival;
+    }
+
     /** Drops the replies in flight. Commands in flight still arrive. */
     void disconnect() {
         connection++;
+        noteTrouble();
     }
 
     void forgetOrder() {
@@ -45,6 +70,9 @@ final class ModelWire {
     }
 
     void thaw() {
+        if (isFrozen) {
+            noteTrouble();
+        }
         isFrozen = false;
         while (!frozen.isEmpty()) {
             frozen.remove(0).run();
@@ -52,11 +80,14 @@ final class ModelWire {
     }
 
     void loseReplies(boolean value) {
+        if (repliesLost) {
+            noteTrouble();
+        }
         repliesLost = value;
     }
 
     void send(Runnable message) {
-        lastArrival = Math.max(lastArrival, time.nanos() + delayNanos.getAsLong());
+        lastArrival = arrival(lastArrival);
         time.schedule(
                 () -> {
                     if (isFrozen) {
@@ -70,7 +101,7 @@ final class ModelWire {
 
     void reply(Runnable message) {
         int sentOn = connection;
-        lastReply = Math.max(lastReply, time.nanos() + delayNanos.getAsLong());
+        lastReply = arrival(lastReply);
         if (!repliesLost) {
             time.schedule(
                     () -> {

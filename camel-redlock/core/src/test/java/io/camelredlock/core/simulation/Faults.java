@@ -5,6 +5,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.model.ModelOutage;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Figures.Figure;
@@ -65,8 +66,8 @@ final class Faults {
         stretch = stretch(options);
         ttlMillis = options.ttl().toMillis();
         calmNanos = world.extras().contains(Extra.NEW_NAMES) ? stretch * Simulation.LENGTH.toNanos() / 2 : 0;
-        // A double fault needs a holder and a fail-over a leader, and frequent faults would leave none.
-        rarity = world.extras().contains(Extra.DOUBLE_FAULTS)
+        // A double fault or an outage needs a holder and a fail-over a leader, and frequent faults would leave none.
+        rarity = world.extras().contains(Extra.DOUBLE_FAULTS) || world.extras().contains(Extra.OUTAGES)
                 ? 8
                 : scope.takeover().keepsTerms() ? 3 : 1;
         if (scope.takeover() == Takeover.ROLL_CALL) {
@@ -148,6 +149,7 @@ final class Faults {
         switch (count(Figure.NODE_FROZEN, world.sparesMajority() ? Figure.CONNECTION_SLOW : Figure.PROCESS_CRASHED)) {
             case NODE_FROZEN -> everywhere(server, ModelNode::freeze, ModelNode::thaw, until);
             case NODE_CUT_OFF -> everywhere(server, each -> each.down(true), each -> each.down(false), until);
+            case WRITES_REFUSED -> Outages.interrupt(world, server, ModelOutage.Kind.REFUSES_WRITES, until);
             case CONNECTION_CUT -> oneLink(() -> link.down(true), () -> link.down(false), until);
             case REPLIES_LOST -> oneLink(() -> link.loseReplies(true), () -> link.loseReplies(false), until);
             case CONNECTION_SLOW ->

@@ -76,6 +76,7 @@ final class Recovery {
         order.addAll(misled);
         int quorum = order.size() / 2 + 1;
         for (ModelServer server : order) {
+            server.outage().end();
             boolean isWell = order.indexOf(server) < quorum || !othersDie;
             for (SimulatedClient client : clients) {
                 heal(client, client.links().get(world.servers().indexOf(server)), isWell);
@@ -130,7 +131,7 @@ final class Recovery {
      * (S-T4).
      */
     private void evictOrphan(ModelServer server) {
-        for (Resource lock : List.of(world.lock(), LockUser.OTHER_LOCK)) {
+        for (Resource lock : List.of(world.lock(), LockUser.OTHER_LOCK, LockUser.secondPermit(world.lock()))) {
             if (server.lastHolder(lock).isEmpty()
                     && server.timeLeft(lock).orElse(Duration.ZERO).toNanos() > longestNanos) {
                 server.evict(lock, ModelServer.KEY_AND_HASH);

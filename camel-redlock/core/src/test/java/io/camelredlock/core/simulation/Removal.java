@@ -45,8 +45,9 @@ final class Removal implements Runnable {
      * Notes the keys that exist during the call, including those of attempts in flight, and adds their tokens to the
      * set.
      */
-    void observe(Map<Resource, Set<String>> removable) {
+    void observe(Map<Resource, Set<String>> removable, WorkReferee work) {
         if (overNanos == Long.MAX_VALUE && !clock.isKilled()) {
+            work.mayBeFreed(resource);
             Set<String> tokens = removable.computeIfAbsent(resource, key -> new HashSet<>());
             for (ModelServer server : servers) {
                 server.token(resource).ifPresent(tokens::add);

@@ -23,6 +23,8 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
     private final SimulatedClient process;
     private final SplittableRandom random;
     private final LeaderElection election;
+    private final @Nullable LeaderWork work;
+    private @Nullable Holding workedIn;
     private long steps = -1;
     private long lastToken;
     private int terms;
@@ -36,6 +38,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
         this.process = process;
         this.random = process.world().random();
         this.election = process.redlock().election(LEADERSHIP.name(), this);
+        this.work = process.world().hasLongWork() ? new LeaderWork(process, election) : null;
         process.world().referee().watch(this);
         process.waits().wants(List.of(LEADERSHIP));
     }
@@ -74,6 +77,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
                 process.ask("a disabling", Duration.ofSeconds(1), () -> election.disable(drained()))
                         .whenComplete((left, failure) -> comeBack());
             default -> {
+                endWork();
                 election.abandon();
                 comeBack();
             }
@@ -83,8 +87,19 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
     /** Work that ends within a second. */
     private CompletableFuture<Void> drained() {
         CompletableFuture<Void> drained = new CompletableFuture<>();
-        process.later(() -> drained.complete(null), 1_000);
+        process.later(
+                () -> {
+                    endWork();
+                    drained.complete(null);
+                },
+                1_000);
         return drained;
+    }
+
+    private void endWork() {
+        if (work != null) {
+            work.endAll();
+        }
     }
 
     private void comeBack() {
@@ -104,11 +119,20 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
             process.world().figures().count(Figures.Figure.TERMS_KEPT);
         }
         ledOn = extendedOn;
+        if (work != null && workedIn != null && !workedIn.isValid()) {
+            workedIn = null;
+            work.outlastTerm();
+        }
         if (token == 0 || token == lastToken) {
             return null;
         }
         lastToken = token;
-        return new Leadership(token);
+        Holding term = new Leadership(token);
+        if (work != null && !last) {
+            workedIn = term;
+            work.begin(term);
+        }
+        return term;
     }
 
     private boolean keepsTerms() {
@@ -162,6 +186,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
     @Override
     public void wantOnceMore() {
         last = true;
+        endWork();
         if (!away) { // otherwise it comes back when its work has ended
             leaveWhenLeading();
         }

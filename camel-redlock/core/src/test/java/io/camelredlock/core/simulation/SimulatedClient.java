@@ -74,6 +74,14 @@ final class SimulatedClient {
             return extras.contains(Extra.HEALTHY_MAJORITY);
         }
 
+        /**
+         * Whether holders do long work. They do none where released hashes expire at once, which would erase claims as
+         * no real server does.
+         */
+        boolean hasLongWork() {
+            return servers.get(0).records().releasedMillis() > 0;
+        }
+
         /** How many nodes may fail. They are the first ones. */
         int faultyNodes() {
             return sparesMajority() ? (servers.size() - 1) / 2 : servers.size();
@@ -111,6 +119,7 @@ final class SimulatedClient {
             }
         });
         redlock = new Redlock(links, options, environment());
+        world.referee().work().watch(this);
         this.working = working;
         work = working.apply(this);
     }
