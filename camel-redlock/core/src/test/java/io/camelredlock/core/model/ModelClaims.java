@@ -7,6 +7,7 @@ import io.camelredlock.core.Token;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of the meta hashes that concern claims (S-X). */
@@ -33,6 +34,13 @@ final class ModelClaims {
         claims.put(resource, new Claim(token, member, endMillis));
     }
 
+    /** The member of the claim, if that has this token. */
+    Optional<String> member(Resource resource, String token) {
+        return Optional.ofNullable(claims.get(resource))
+                .filter(claim -> claim.token().equals(token))
+                .map(Claim::member);
+    }
+
     boolean exists(Resource resource) {
         return claims.containsKey(resource);
     }
@@ -48,7 +56,8 @@ final class ModelClaims {
             if (claim.endMillis() <= now || claim.endMillis() - now > 2 * longest) {
                 claims.remove(resource);
             } else if (!claim.token().equals(inheritedBy(token))) {
-                return Answer.held(new Answer.Present(claim.member(), claim.endMillis() - now, ""));
+                return Answer.held(new Answer.Present(claim.member(), claim.endMillis() - now, ""))
+                        .claimed();
             }
         }
         return null;
@@ -60,12 +69,9 @@ final class ModelClaims {
         return claim != null && tokens.contains(new Token(claim.token())) && claims.remove(resource, claim);
     }
 
-    /** Ends the claims of all leases before this one, unless it is their heir. */
-    void succeed(Resource resource, String token, long fence) {
-        Claim claim = claims.get(resource);
-        if (claim == null || !claim.token().equals(inheritedBy(token))) {
-            successors.put(resource, fence);
-        }
+    /** Ends the claims of all leases before this one. */
+    void succeed(Resource resource, long fence) {
+        successors.put(resource, fence);
     }
 
     boolean hasSuccessor(Resource resource, long fence) {
