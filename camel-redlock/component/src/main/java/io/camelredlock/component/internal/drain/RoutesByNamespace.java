@@ -103,6 +103,13 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
         return under(namespace).stream().anyMatch(RouteWorkProbe::isBusy);
     }
 
+    /** Whether an exchange that began in the term with this fencing token still runs in a route of the namespace. */
+    public boolean isBusyInTerm(String namespace, long token) {
+        return under(namespace).stream()
+                .anyMatch(route ->
+                        RunningCompletions.isBusyInTerm(route, token).orElseGet(() -> RouteWorkProbe.isBusy(route)));
+    }
+
     /** Watches the exchanges of the routes that belong to no namespace. */
     synchronized SharedWorkProbe watchUnclustered() {
         if (unclustered == null) {

@@ -2,6 +2,8 @@
 package io.camelredlock.component.internal.leader;
 
 import io.camelredlock.component.internal.balance.BalancerCommand;
+import org.apache.camel.CamelContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that decides the {@link ElectionState} of a namespace.
@@ -25,7 +27,14 @@ record ElectionConditions(
         /** It is starting, suspending or resuming. */
         CHANGING,
         SUSPENDED,
-        STOPPING
+        STOPPING;
+
+        static Context of(@Nullable CamelContext context) {
+            if (context == null) {
+                return CHANGING;
+            }
+            return context.isStarted() ? STARTED : context.isSuspended() ? SUSPENDED : CHANGING;
+        }
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.apache.camel.CamelContext;
 
 /**
- * A snapshot of the locks that this member holds. It lists only the oldest, which are the ones that may be stuck.
+ * A snapshot of the locks that this member holds or claims. It lists only the oldest, which may be stuck.
  *
  * @param omitted the number of younger locks
  */
@@ -47,17 +47,20 @@ public record HeldLocksReport(List<LockReport> oldest, int omitted) {
     /**
      * A snapshot of one lock that this member holds, for operators.
      *
+     * @param isClaim whether an outage has ended the lease, and this member keeps others out until its work ends
      * @param grant identifies this acquisition; freeing the lock needs it
      * @param fencingToken 0 if the lock has none
      * @param route empty if Java code took the lock
      * @param waiters the callers of this member that wait for the lock
      */
-    public record LockReport(String name, String grant, long ageMillis, long fencingToken, String route, int waiters) {
+    public record LockReport(
+            String name, boolean isClaim, String grant, long ageMillis, long fencingToken, String route, int waiters) {
 
         static LockReport of(LeaseReport lease, int resource, LockRouteLookup routes) {
             String name = lease.resources().get(resource).name();
             return new LockReport(
                     name,
+                    lease.isClaim(),
                     lease.grant(),
                     lease.age().toMillis(),
                     lease.fencingTokens().isEmpty() ? 0 : lease.fencingTokens().get(resource),
@@ -68,6 +71,7 @@ public record HeldLocksReport(List<LockReport> oldest, int omitted) {
         Map<String, Object> asMap() {
             Map<String, Object> map = new LinkedHashMap<>();
             map.put("name", name);
+            map.put("claim", isClaim);
             map.put("grant", grant);
             map.put("ageMillis", ageMillis);
             map.put("fencingToken", fencingToken);
@@ -80,7 +84,8 @@ public record HeldLocksReport(List<LockReport> oldest, int omitted) {
         public String toString() {
             return "lock " + SafeText.quoted(name) + ": held for " + ageMillis + " ms"
                     + (route.isEmpty() ? "" : " by route " + SafeText.quoted(route))
-                    + ", grant " + grant + ", fencing token " + fencingToken + ", waiters " + waiters;
+                    + ", grant " + grant + ", fencing token " + fencingToken + ", waiters " + waiters
+                    + (isClaim ? ", CLAIMED: its lease is lost, and its work still runs" : "");
         }
     }
 }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for a lock or a permit that {@link WaitingRoom} can withdraw during an outage, and send again afterwards.
  *
- * @param isExclusive false for a permit, whose holders work side by side and so have no order
+ * @param isExclusive false for a permit, whose holders work side by side and so have no order, and for the heir of a
+ *     lost lock, for whose end all earlier waiters wait
  * @param engine sends a request
  */
 public record RepeatableAcquisition(

@@ -7,9 +7,12 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.Once;
 import java.io.File;
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.Expression;
@@ -166,6 +169,14 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     }
 
     @Override
+    List<Lease> leases() {
+        Once.Claim later = finalClaim;
+        return Stream.of(claim().lease(), pathLease, later == null ? null : later.lease())
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    @Override
     void watchWork(Redlock redlock, Supplier<Optional<String>> present) {
         super.watchWork(redlock, present);
         worker = present;
@@ -209,7 +220,10 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             if (key.isPresent()) {
                 finalClaim = repository.once().tryBegin(key.get()).orElse(null);
                 markedKey = finalClaim == null ? key() : key.get();
-                Optional.ofNullable(finalClaim).ifPresent(later -> watchWork(later.lease()));
+                Optional.ofNullable(finalClaim).map(Once.Claim::lease).ifPresent(later -> {
+                    repository.engine().redlock().threadLocks().keepOthersOut(later);
+                    watchWork(later);
+                });
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -154,6 +154,12 @@ final class MessageKey extends TakenKey {
     }
 
     @Override
+    boolean hasStopped() {
+        WorkEnd begun = work;
+        return isCutShort() || (begun != null && (begun.hasFailed() || begun.hasThrown()));
+    }
+
+    @Override
     boolean hasFailed() {
         WorkEnd begun = work;
         IdempotentConsumerStep.Block block = steps;

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
+import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,16 @@ public final class HeldLocks {
     public static void checkAtCommit(Exchange exchange) {
         if (!ExchangeLocks.seenBy(exchange).isEmpty() && !ErrorHandlerDetection.isInHandler(exchange)) {
             of(exchange).forEach(lock -> lock.checkAtCommit(CurrentTransaction.current(exchange)));
+        }
+    }
+
+    /** Counts a part among the {@link RunningParts} of the locks around it, until its present step ends. */
+    public static void notePart(Exchange exchange) {
+        if (ExchangeCopyKinds.isPart(exchange)
+                && !ExchangeLocks.seenBy(exchange).isEmpty()) {
+            StepInProgress.ifPart(
+                    exchange,
+                    (step, split) -> ExchangeLocks.seenBy(exchange).forEach(level -> level.parts.add(step, split)));
         }
     }
 

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
+import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.ThreadLocks;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The <i>claim</i> with which the engine keeps others out after an outage has ended the lease of one
+ * {@link ExchangeLock}. It lasts until the release, which therefore waits for the {@link RunningParts}. Only an
+ * {@link Heir} passes it. Thread-safe.
+ */
+public final class LockClaim {
+
+    /** How often a wait for running work looks again. No event tells that a part has run its last step. */
+    public static final Duration LOOK = Duration.ofMillis(50);
+
+    private static final CompletionStage<?> NOW = CompletableFuture.completedFuture(null);
+
+    private final Lease lease;
+    private final ThreadLocks threadLocks;
+    private final Supplier<CamelEngine> engine;
+
+    /** The steps that have made the holder. They began before the lock, so their parts do not run under it. */
+    private volatile List<StepInProgress> around = List.of();
+
+    private volatile @Nullable RunningParts parts;
+
+    LockClaim(Lease lease, ThreadLocks threadLocks, Supplier<CamelEngine> engine) {
+        this.threadLocks = threadLocks;
+        this.lease = lease;
+        this.engine = engine;
+    }
+
+    void covers(RunningParts ofHolder, Exchange holder) {
+        around = ExchangeCopyKinds.isPart(holder) ? ExchangeLineage.of(holder).origins() : List.of();
+        parts = ofHolder;
+    }
+
+    /** Whether the lease is lost, and its names are claimed. */
+    public boolean isActive() {
+        return threadLocks.isClaimed(lease);
+    }
+
+    /** Whether the claim is active, and a part that began under the lock is in a step. */
+    public boolean waitsForParts() {
+        RunningParts running = parts;
+        return running != null && isActive() && running.hasAnyExcept(around);
+    }
+
+    /** Stops waiting for an exchange that asks for the names again. */
+    public void excuse(Exchange asking) {
+        RunningParts running = parts;
+        if (running != null) {
+            running.excuse(ExchangeLineage.of(asking));
+        }
+    }
+
+    /** Completes when the claim waits for no part: at once, or on the timer thread. */
+    public CompletionStage<?> afterParts() {
+        if (!waitsForParts()) {
+            return NOW;
+        }
+        CompletableFuture<?> ended = new CompletableFuture<>();
+        lookLater(engine.get(), ended, false);
+        return ended;
+    }
+
+    /** It takes two quiet looks in a row, because one may fall between two steps. */
+    private void lookLater(CamelEngine timers, CompletableFuture<?> ended, boolean wasQuiet) {
+        timers.schedule(LOOK, () -> {
+            boolean isQuiet = !waitsForParts();
+            if (isQuiet && wasQuiet) {
+                ended.complete(null);
+            } else {
+                lookLater(timers, ended, isQuiet);
+            }
+        });
+    }
+}
