@@ -22,10 +22,12 @@ import io.camelredlock.jedis.upgrade.ReleasedAclUser;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
+import io.camelredlock.testkit.Replication;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,8 +69,8 @@ final class ClaimAfterOutageIT {
     @Tag("servers")
     List<DynamicTest> failOvers() {
         return new Scenarios()
-                .add("Sentinel", failOver(RedisNodes.builder().sentinel().nodes(1), 1))
-                .add("Cluster", failOver(RedisNodes.builder().cluster(), 2))
+                .add("Sentinel", failOver(RedisNodes.builder().sentinel().nodes(1), ClaimAfterOutageIT::killMaster))
+                .add("Cluster", failOver(RedisNodes.builder().cluster(), ClaimAfterOutageIT::promoteAndLoseKeys))
                 .tests();
     }
 
@@ -95,17 +97,21 @@ final class ClaimAfterOutageIT {
         });
     }
 
-    private static Scenarios.Scenario failOver(RedisNodes.Builder servers, int shards) {
-        return Rivals.on(servers, rivals -> assertWorkOutlasts(rivals.member("worker"), rivals.member("rival"), () -> {
-            for (int shard = 0; shard < shards; shard++) {
-                RedisNode master = rivals.nodes.replication().master(shard);
-                master.kill();
-                master.restartEmpty();
-            }
-            for (int shard = 0; shard < shards; shard++) {
-                rivals.nodes.replication().failOver(shard);
-            }
-        }));
+    private static Scenarios.Scenario failOver(RedisNodes.Builder servers, Consumer<Replication> outage) {
+        return Rivals.on(servers, rivals -> assertWorkOutlasts(
+                rivals.member("worker"), rivals.member("rival"), () -> outage.accept(rivals.nodes.replication())));
+    }
+
+    private static void killMaster(Replication shards) {
+        RedisNode master = shards.master(0);
+        master.kill();
+        shards.awaitPromotion(master);
+    }
+
+    /** A lease outlasts the fail-over of one shard, so all shards then lose their keys. */
+    private static void promoteAndLoseKeys(Replication shards) {
+        shards.failOver(0);
+        IntStream.range(0, 3).mapToObj(shards::master).toList().forEach(RedisNode::flush);
     }
 
     private static void restartEmpty(RedisNodes nodes) {
@@ -153,7 +159,7 @@ final class ClaimAfterOutageIT {
     }
 
     private static void waitsAfterRefusal(Rivals rivals) throws Exception {
-        rivals.use(options -> options.maxTtl(Duration.ofSeconds(30)), UnaryOperator.identity());
+        rivals.use(options -> options.maxTtl(Duration.ofSeconds(30)).driftFactor(0.01), UnaryOperator.identity());
         Redlock member = rivals.member("member");
         member.tryAcquire("released").orElseThrow().release();
         for (String name : List.of("first", "second")) {

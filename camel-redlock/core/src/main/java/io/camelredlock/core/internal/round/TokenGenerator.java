@@ -20,9 +20,12 @@ public final class TokenGenerator {
         return new Token(HEX.formatHex(bits));
     }
 
-    /** Makes the token of a claim from a new one: half of its digits, and a sign by which the nodes know it (S-X). */
-    public static Token ofClaim(Token random) {
-        return new Token(random.value().substring(0, SHARED_DIGITS) + "!");
+    /**
+     * Makes the token of a claim: the second half of its lease's, which is random for an heir too, and a sign by which
+     * the nodes know it (S-X1).
+     */
+    public static Token ofClaim(Token lost) {
+        return new Token(lost.value().substring(SHARED_DIGITS) + "!");
     }
 
     /** Makes a token that passes the claim. It has the usual form, because a hand-over string takes no other. */
