@@ -37,7 +37,7 @@ public record Answer(
     /** The reason of an answer for which {@link #isClaim} holds. */
     public static final String CLAIMED = "claimed";
 
-    /** The reason of a {@link #failed} answer when a key of the command has another type than ours. */
+    /** Begins the reason of a {@link #failed} answer when a key of the command has another type than ours. */
     public static final String FOREIGN_TYPE = "a key is of a foreign type (WRONGTYPE)";
 
     /** Begins the reason of an {@link #ineligible} answer when a fencing counter is out of range. */

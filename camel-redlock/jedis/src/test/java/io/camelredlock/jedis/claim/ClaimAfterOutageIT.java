@@ -53,13 +53,17 @@ final class ClaimAfterOutageIT {
             all.add(count + " restart empty", far(count, ClaimAfterOutageIT::restartEmpty))
                     .add(count + " restart with their data", far(count, ClaimAfterOutageIT::restartLate))
                     .add(count + " hang", far(count, ClaimAfterOutageIT::hang))
-                    .add(count + " refuse writes", Rivals.on(RedisNodes.builder().nodes(count), ClaimAfterOutageIT::refuse));
+                    .add(
+                            count + " refuse writes",
+                            Rivals.on(RedisNodes.builder().nodes(count), ClaimAfterOutageIT::refuse));
         }
         return all.add("a second restart during the claim", far(1, ClaimAfterOutageIT::restartTwice))
                 .add("the ACL user of the previous manual", onOneServer(ClaimAfterOutageIT::asReleasedUser))
                 .add("the preset, a restart empty", preset(ClaimAfterOutageIT::restartEmpty))
                 .add("the preset, a late restart with its data", preset(ClaimAfterOutageIT::restartLate))
-                .add("only an unreleased name waits after a refusal", onOneServer(ClaimAfterOutageIT::waitsAfterRefusal))
+                .add(
+                        "only an unreleased name waits after a refusal",
+                        onOneServer(ClaimAfterOutageIT::waitsAfterRefusal))
                 .tests();
     }
 
@@ -98,8 +102,12 @@ final class ClaimAfterOutageIT {
     }
 
     private static Scenarios.Scenario failOver(RedisNodes.Builder servers, Consumer<Replication> outage) {
-        return Rivals.on(servers, rivals -> assertWorkOutlasts(
-                rivals.member("worker"), rivals.member("rival"), () -> outage.accept(rivals.nodes.replication())));
+        return Rivals.on(
+                servers,
+                rivals -> assertWorkOutlasts(
+                        rivals.member("worker"),
+                        rivals.member("rival"),
+                        () -> outage.accept(rivals.nodes.replication())));
     }
 
     private static void killMaster(Replication shards) {
@@ -149,7 +157,8 @@ final class ClaimAfterOutageIT {
             Engines.pass(Duration.ofSeconds(1));
             links.cut();
             refuseWrites(rivals.nodes, false);
-            await().until(() -> rivals.nodes.stream().anyMatch(node -> node.get(key(LOCK)).isPresent()));
+            await().until(() ->
+                    rivals.nodes.stream().anyMatch(node -> node.get(key(LOCK)).isPresent()));
             links.heal();
         });
     }
@@ -169,12 +178,15 @@ final class ClaimAfterOutageIT {
 
         rivals.server().command("LPUSH", key("damaged"), "item");
         assertThatThrownBy(() -> member.tryAcquire("damaged")).hasMessageContaining("WRONGTYPE");
-        assertThat(member.tryAcquire("first")).as("after the failure of one key").isPresent();
+        assertThat(member.tryAcquire("first"))
+                .as("after the failure of one key")
+                .isPresent();
 
         refuseWrites(rivals.nodes, true);
         assertThatThrownBy(() -> member.tryAcquire("new")).isInstanceOf(QuorumUnreachableException.class);
         refuseWrites(rivals.nodes, false);
-        await().ignoreException(QuorumUnreachableException.class).until(() -> member.tryAcquire("released").isPresent());
+        await().ignoreException(QuorumUnreachableException.class)
+                .until(() -> member.tryAcquire("released").isPresent());
         assertThatThrownBy(() -> member.tryAcquire("second"))
                 .isInstanceOf(TakeoverPendingException.class)
                 .hasMessageContaining("refused");
@@ -184,6 +196,8 @@ final class ClaimAfterOutageIT {
         ReleasedAclUser.create(rivals.server());
         rivals.use(UnaryOperator.identity(), redis -> redis.username("worker").password("password"));
         outlast(rivals, nodes -> nodes.get(0).flush());
-        assertThat((List<?>) rivals.server().command("ACL", "LOG")).as("refused commands").isEmpty();
+        assertThat((List<?>) rivals.server().command("ACL", "LOG"))
+                .as("refused commands")
+                .isEmpty();
     }
 }

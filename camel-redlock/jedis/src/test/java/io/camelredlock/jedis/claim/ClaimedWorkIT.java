@@ -21,6 +21,7 @@ import io.camelredlock.core.LeaseReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.ThreadLocks;
+import io.camelredlock.core.Work;
 import io.camelredlock.core.recipes.Once;
 import io.camelredlock.core.recipes.Permits;
 import io.camelredlock.jedis.internal.topology.Scenarios;
@@ -84,12 +85,14 @@ final class ClaimedWorkIT {
 
             long latest = work.lease().fencingToken();
             for (int call = 0; call < 2; call++) {
-                long token = work.inside(() -> worker.use(patient(worker, LOCK), (lease, signal) -> lease.fencingToken()))
+                long token = work.inside(
+                                () -> worker.use(patient(worker, LOCK), (lease, signal) -> lease.fencingToken()))
                         .orElseThrow();
                 assertThat(token).isGreaterThan(latest);
                 latest = token;
             }
-            String handover = work.inside(() -> worker.acquire(patient(worker, LOCK)).orElseThrow().handover(TTL));
+            String handover = work.inside(
+                    () -> worker.acquire(patient(worker, LOCK)).orElseThrow().handover(TTL));
             rivals.member("adopter").adopt(handover).release();
 
             work.assertKeepsOut(otherThread, LONG);
@@ -100,8 +103,8 @@ final class ClaimedWorkIT {
 
     private static void twoClaims(Rivals rivals) throws Exception {
         Redlock worker = rivals.member("worker");
-        try (LongWork work = new LongWork(inner -> worker.use(
-                patient(worker, "prices"), (lease, signal) -> worker.use(patient(worker, LOCK), inner)))) {
+        try (LongWork work = new LongWork(inner ->
+                worker.use(patient(worker, "prices"), (lease, signal) -> worker.use(patient(worker, LOCK), inner)))) {
             lose(rivals, work);
             await().until(() -> worker.admin().leases().stream().allMatch(LeaseReport::isClaim));
 
@@ -133,12 +136,7 @@ final class ClaimedWorkIT {
     private static void permit(Rivals rivals) throws Exception {
         Redlock worker = rivals.member("worker");
         Redlock rival = rivals.member("rival");
-        try (LongWork work = new LongWork(call -> {
-            try (Lease permit = new Permits(worker, 2).acquire(patient(worker, LOCK)).orElseThrow();
-                    ThreadLocks.Entry entry = worker.threadLocks().track(permit)) {
-                entry.run(call);
-            }
-        })) {
+        try (LongWork work = new LongWork(call -> underPermit(worker, call))) {
             lose(rivals, work);
             Permits permits = new Permits(rival, 2);
 
@@ -148,6 +146,14 @@ final class ClaimedWorkIT {
             work.assertKeepsOut(third, LONG);
             work.end();
             assertThat(get(third)).isPresent();
+        }
+    }
+
+    private static void underPermit(Redlock worker, Work<Boolean> work) throws Exception {
+        try (Lease permit =
+                        new Permits(worker, 2).acquire(patient(worker, LOCK)).orElseThrow();
+                ThreadLocks.Entry entry = worker.threadLocks().track(permit)) {
+            entry.run(work);
         }
     }
 
@@ -199,12 +205,13 @@ final class ClaimedWorkIT {
 
             assertThat(rival.admin().forceRelease(STOCK, own.grant()).wasHeld()).isTrue();
 
-            assertThat(get(waiter(rival)).fencingToken()).isGreaterThan(work.lease().fencingToken());
+            assertThat(get(waiter(rival)).fencingToken())
+                    .isGreaterThan(work.lease().fencingToken());
             await().until(() -> worker.leases() == 0);
         }
     }
 
-    /** Redis cannot tell a dead member from one that is cut off for good. Its own clock shows how long a claim lasts. */
+    /** Redis cannot tell a dead member from one that is cut off for good. */
     private static void death(Rivals rivals) throws Exception {
         NodeLinks links = rivals.farLinks();
         Redlock rival = rivals.member("rival");
@@ -217,7 +224,9 @@ final class ClaimedWorkIT {
 
             assertThat(rivals.server().pttl(key(LOCK))).isBetween(1L, TTL.toMillis());
             await().until(() -> rivals.server().get(key(LOCK)).isEmpty());
-            assertThat(rival.acquire(patient(rival, LOCK).retryCount(0))).as("one attempt").isPresent();
+            assertThat(rival.acquire(patient(rival, LOCK).retryCount(0)))
+                    .as("one attempt")
+                    .isPresent();
         }
     }
 
@@ -254,7 +263,8 @@ final class ClaimedWorkIT {
 
         rivals.server().flush();
 
-        assertThat(awaitClaim(rival, Resource.leadership("orders"), new CompletableFuture<>()).memberId())
+        assertThat(awaitClaim(rival, Resource.leadership("orders"), new CompletableFuture<>())
+                        .memberId())
                 .isEqualTo(former.memberId());
         await().failFast(() -> former.isLeader() || follower.isLeader())
                 .during(LONG)

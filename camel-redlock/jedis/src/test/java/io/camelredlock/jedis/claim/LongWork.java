@@ -48,10 +48,11 @@ public final class LongWork implements AutoCloseable {
         thread.setDaemon(true);
         thread.start();
         await().until(() -> lease.isDone() || (call.isDone() && call.get()));
+        assertThat(lease).as("the lease of the work").isDone();
     }
 
     public static LongWork under(Redlock engine, String lock) throws Exception {
-        return new LongWork(work -> engine.use(engine.request(lock).timeout(PATIENCE), work).orElseThrow());
+        return new LongWork(work -> engine.use(engine.request(lock).timeout(PATIENCE), work));
     }
 
     public Lease lease() {

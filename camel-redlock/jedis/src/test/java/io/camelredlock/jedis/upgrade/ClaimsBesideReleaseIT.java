@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * A member of the previous release takes the key of a claim for a holder, and can free it. It ignores the claim's field,
- * so here it asks only once the claim has the key.
+ * A member of the previous release takes the key of a claim for a holder, and can free it. It ignores the claim's
+ * field, so here it asks only once the claim has the key.
  */
 @Tag("slow")
 @Tag("scenario")
@@ -67,11 +67,11 @@ final class ClaimsBesideReleaseIT {
 
     private static void loseAndClaim(Deployment deployment, Redlock current, Resource resource) {
         deployment.nodes().forEach(RedisNode::flush);
-        await().ignoreExceptions()
-                .until(() -> current.admin().holder(resource).orElseThrow(), HeldLock::isClaim);
+        await().ignoreExceptions().until(() -> current.admin().holder(resource).orElseThrow(), HeldLock::isClaim);
     }
 
-    private static void waitsForWork(Deployment deployment, Redlock current, VersionedMember released) throws Exception {
+    private static void waitsForWork(Deployment deployment, Redlock current, VersionedMember released)
+            throws Exception {
         try (LongWork work = LongWork.under(current, PortableMember.LOCK)) {
             loseAndClaim(deployment, current, Resource.lock(PortableMember.LOCK));
 

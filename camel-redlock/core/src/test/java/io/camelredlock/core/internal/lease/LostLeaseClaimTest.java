@@ -3,7 +3,6 @@ package io.camelredlock.core.internal.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
@@ -14,6 +13,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
+import io.camelredlock.core.internal.takeover.InfoLog;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
@@ -34,7 +34,8 @@ final class LostLeaseClaimTest {
     private final ModelServer server = cluster.servers().get(0);
     private final Member member = cluster.member("worker", RedlockOptions.builder());
     private final Redlock worker = member.redlock();
-    private final Redlock rival = cluster.member("rival", RedlockOptions.builder()).redlock();
+    private final Redlock rival =
+            cluster.member("rival", RedlockOptions.builder()).redlock();
 
     private static LeaseRequest request(Redlock engine) {
         return engine.request("stock")
@@ -82,7 +83,7 @@ final class LostLeaseClaimTest {
 
     @Test
     void theLogNamesTheMemberAndTheReleaseReportsTheLoss() {
-        try (CapturedLog log = new CapturedLog()) {
+        try (InfoLog log = new InfoLog(LostLeaseClaim.class, HeldLease.class)) {
             Lease lease = work(request(worker));
             CompletableFuture<Optional<Lease>> waiter = waiter(rival);
             lose(lease);
@@ -91,10 +92,12 @@ final class LostLeaseClaimTest {
             assertThat(cluster.await(lease.releaseAsync())).isEqualTo(Release.EXPIRED);
 
             assertGets(waiter, SECOND);
+            cluster.pass(SECOND);
             assertThat(log.lines())
                     .filteredOn(line -> line.contains(LostLeaseClaim.class.getSimpleName()))
                     .satisfiesExactly(
-                            begin -> assertThat(begin).contains("stock", worker.options().memberId()),
+                            begin -> assertThat(begin)
+                                    .contains("stock", worker.options().memberId()),
                             end -> assertThat(end).contains("stock", "ended"));
             assertThat(log.lines()).filteredOn(line -> line.contains("WARN")).hasSize(1);
         }
@@ -222,7 +225,8 @@ final class LostLeaseClaimTest {
         member.link(0).refuse(command -> false);
 
         assertGets(waiter, MINUTE);
-        assertThat(cluster.await(rival.marks("mails", Duration.ofDays(1)).readAsync("mail-1"))).isPresent();
+        assertThat(cluster.await(rival.marks("mails", Duration.ofDays(1)).readAsync("mail-1")))
+                .isPresent();
     }
 
     @Test
