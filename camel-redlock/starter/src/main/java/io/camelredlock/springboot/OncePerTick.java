@@ -12,7 +12,8 @@ import java.lang.annotation.Target;
  * return void, and be neither private, final nor {@code @Async}. A call from your own code runs the method as it is.
  *
  * <p>The method stays on its scheduler, and may have several cron schedules. {@link CurrentTick} tells it about its
- * run.
+ * run. A method that returns is done, even if an outage has ended its lock, unless {@code CurrentTick} has told it so or
+ * a lock call of this member has failed meanwhile.
  *
  * <p>One member writes this report each night. The application also needs {@code @EnableScheduling}.
  *
@@ -38,6 +39,18 @@ public @interface OncePerTick {
 
     /** The age, such as {@code 6h}, up to which a member runs the latest tick that all have missed. Off by default. */
     String catchUp() default "0";
+
+    /**
+     * The time, such as {@code 30m}, after which a run loses its lock, so that a hung run does not block the job. The
+     * method is not interrupted, so another run may begin beside it. There is no limit by default.
+     */
+    String maxHold() default "";
+
+    /**
+     * Whether a member repeats a run that a crash, a stop or a lost lock has cut off. Set it to false for work that
+     * must rather stay unfinished than run twice. Such a tick counts as failed, and an operator can run it again.
+     */
+    boolean repeat() default true;
 
     /** Appends a hyphen and the name of the bean to the name, for a class with several beans. */
     boolean perBean() default false;

@@ -32,7 +32,7 @@ public record JobStatus(
     /** What a member counts. */
     public enum Event {
         RAN,
-        /** A run threw or was cut off, or the tick has killed three members. */
+        /** A run threw or was cut off, or the tick has killed three members, or one if the job does not repeat. */
         FAILED,
         /** No member ran a tick to its end. */
         DROPPED,

@@ -223,6 +223,8 @@ public final class TickJobs {
         unwatch(step.name());
         unwatched.remove(step.name());
         Job job = create(engine, step.name(), inSlots(fires, step.period), only == null ? null : only.source(), times);
+        step.applyRepeat(job.recipe());
+        ways.forEach(way -> way.step().applyRepeat(job.recipe()));
         if (only != null && step.period == null && only.source().skipsWhileBusy()) {
             job.recipe().addListener(event -> {
                 if (event == JobStatus.Event.RAN || event == JobStatus.Event.FAILED) {
