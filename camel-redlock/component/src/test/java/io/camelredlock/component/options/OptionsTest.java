@@ -57,7 +57,7 @@ final class OptionsTest {
     /** These options exclude some of the above, and each other. */
     private static final List<Map<String, String>> RECIPES = List.of(
             Map.of("permits", "5", "lockName", "order-${header.id}"),
-            Map.of("operation", "oncePerTick", "period", "60000", "catchUp", "90000"));
+            Map.of("operation", "oncePerTick", "period", "60000", "catchUp", "90000", "repeat", "false"));
 
     /** A value other than the default for each option of the component that does not take a bean. */
     private static Map<String, String> componentOptions() throws Exception {

@@ -9,6 +9,7 @@ import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.Call;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Resource;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
@@ -72,12 +73,62 @@ final class RepeatedTicksIT extends TwoTickingContexts {
         soon().until(() -> overview(second).contains("finished=" + due.toInstant() + ", outcome=succeeded"));
     }
 
+    @Test
+    void withoutRepeatsTheTickOfAForcedStopFailsUntilAnOperatorRunsItAgain() throws Exception {
+        first.context.getShutdownStrategy().setTimeout(1);
+        first.start(job(step + "&repeat=false", "loop", exchange -> {
+            work.write("first works");
+            soon().pollDelay(Duration.ofMillis(50)).until(() -> true);
+        }));
+        soon().until(() -> overview(first).contains(name));
+        admin(first).runAgain(name);
+        soon().until(() -> work.has("first works"));
+
+        first.context.stop();
+        second.start(job(step + "&repeat=false", "loop", exchange -> {}));
+
+        soon().until(() -> overview(second).matches(".*outcome=(failed|succeeded).*"));
+        second.awaitFree(name);
+        assertThat(work.has(tick + " report ends")).isFalse();
+        admin(second).runAgain(name);
+        soon().until(() -> work.has(tick + " report ends"));
+    }
+
+    @Test
+    void withoutRepeatsAWaitingExchangeEndsWhenTheRunOfAComputedNameIsCutOff() throws Exception {
+        startBoth(r -> r.from("direct:tick")
+                .to("redlock:tenants?operation=oncePerTick&repeat=false&lockName=" + name)
+                .process(longWork())
+                .process(shortWork()));
+        CompletableFuture<Exchange> worker = fire(first, 1_000);
+        soon().until(() -> work.has("1000 begins"));
+        CompletableFuture<Exchange> waiter = fire(second, 1_000);
+        awaitWaiter(second);
+
+        first.component().redlock().forceRelease(Resource.lock(name));
+        soon().until(() -> waiter.isDone() || work.count("1000 begins") > 1);
+        workMayEnd.countDown();
+
+        assertThat(ended(worker).getException()).isInstanceOf(LeaseLostException.class);
+        assertThat(work.entries()).containsExactly("1000 begins", "1000 ends");
+    }
+
+    @Test
+    void repeatIsRefusedOnALock() {
+        assertThatThrownBy(() -> first.start(TestRoutes.of(r -> r.from("direct:a").to("redlock:a?repeat=false"))))
+                .hasStackTraceContaining("repeat=false needs operation=oncePerTick");
+    }
+
     private RouteBuilder job(String shape, Processor row) {
+        return job(step, shape, row);
+    }
+
+    private RouteBuilder job(String uri, String shape, Processor row) {
         List<Integer> rows = IntStream.range(0, 2_000).boxed().toList();
         return TestRoutes.of(r -> {
             r.errorHandler(r.defaultErrorHandler().logExhausted(false));
             r.from("direct:row").process(row);
-            RouteDefinition route = r.from(nightly).to(step).setBody(r.constant(rows));
+            RouteDefinition route = r.from(nightly).to(uri).setBody(r.constant(rows));
             switch (shape) {
                 case "loop" -> route.loop(rows.size()).process(row).end();
                 case "split" -> route.split(r.body()).process(row).end();

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A long run meets an outage, with default options and in virtual time. The test plays its faults inside the task. */
-final class OverlapGuardTest {
+final class JobClaimTest {
 
     private static final Resource LOCK = Resource.lock("report");
     private static final Duration TTL = RedlockOptions.defaults().ttl();
