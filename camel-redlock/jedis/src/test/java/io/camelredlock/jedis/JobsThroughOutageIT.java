@@ -45,8 +45,8 @@ final class JobsThroughOutageIT {
     final Engines engines = new Engines();
 
     private final Instant tick = Instant.ofEpochMilli(System.currentTimeMillis() - 1_000);
-    private final Schedule nightly = Schedule.of(
-            after -> tick.plusMillis((Math.floorDiv(after.toEpochMilli() - tick.toEpochMilli(), DAY) + 1) * DAY));
+    private final Schedule nightly = Schedule.of(after ->
+            tick.plusMillis((Math.floorDiv(after.toEpochMilli() - tick.toEpochMilli(), DAY) + 1) * DAY));
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<String> notes = new CopyOnWriteArrayList<>();
     private final List<Event> events = new CopyOnWriteArrayList<>();
@@ -111,7 +111,8 @@ final class JobsThroughOutageIT {
         nodes.get(0).kill();
         await().until(() -> first.lease().loss().isPresent());
         if (sign == Sign.FAILED_LOCK_CALL) {
-            assertThatThrownBy(() -> first.engine.acquire(first.engine.request("customer").timeout(Duration.ZERO)))
+            assertThatThrownBy(() -> first.engine.acquire(
+                            first.engine.request("customer").timeout(Duration.ZERO)))
                     .isInstanceOf(RedlockException.class);
         }
         nodes.get(0).restartEmpty();
@@ -177,7 +178,9 @@ final class JobsThroughOutageIT {
 
         Member next = isDeployed ? new Member("second").watch() : first;
         next.awaitOutcome(Outcome.SUCCEEDED);
-        assertThat(notes).filteredOn(note -> note.endsWith("begins")).containsExactly("first begins", next.id + " begins");
+        assertThat(notes)
+                .filteredOn(note -> note.endsWith("begins"))
+                .containsExactly("first begins", next.id + " begins");
     }
 
     @Test
@@ -242,7 +245,8 @@ final class JobsThroughOutageIT {
     }
 
     private void assertFailedOnceAndRunsAgain(Member member) {
-        await().until(() -> !events.isEmpty() && nodes.get(0).get("redlock:report").isEmpty());
+        await().until(() ->
+                !events.isEmpty() && nodes.get(0).get("redlock:report").isEmpty());
         assertThat(notes).filteredOn(note -> note.endsWith("begins")).containsExactly("first begins");
         assertThat(events).containsExactly(Event.FAILED);
 
@@ -311,7 +315,8 @@ final class JobsThroughOutageIT {
         }
 
         void awaitOutcome(Outcome outcome) {
-            await().untilAsserted(() -> assertThat(job.status().outcome()).as("%s", notes).isEqualTo(outcome));
+            await().untilAsserted(() ->
+                    assertThat(job.status().outcome()).as("%s", notes).isEqualTo(outcome));
         }
 
         /** Redis never hears of it again. */

@@ -12,8 +12,8 @@ import java.lang.annotation.Target;
  * return void, and be neither private, final nor {@code @Async}. A call from your own code runs the method as it is.
  *
  * <p>The method stays on its scheduler, and may have several cron schedules. {@link CurrentTick} tells it about its
- * run. A method that returns is done, even if an outage has ended its lock, unless {@code CurrentTick} has told it so or
- * a lock call of this member has failed meanwhile.
+ * run. A method that returns is done, even if an outage has ended its lock, unless {@code CurrentTick} has told it so
+ * or a lock call of this member has failed meanwhile.
  *
  * <p>One member writes this report each night. The application also needs {@code @EnableScheduling}.
  *

@@ -115,7 +115,8 @@ final class RepeatedTicksIT extends TwoTickingContexts {
 
     @Test
     void repeatIsRefusedOnALock() {
-        assertThatThrownBy(() -> first.start(TestRoutes.of(r -> r.from("direct:a").to("redlock:a?repeat=false"))))
+        assertThatThrownBy(
+                        () -> first.start(TestRoutes.of(r -> r.from("direct:a").to("redlock:a?repeat=false"))))
                 .hasStackTraceContaining("repeat=false needs operation=oncePerTick");
     }
 

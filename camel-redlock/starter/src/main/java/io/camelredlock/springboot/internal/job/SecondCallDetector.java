@@ -28,10 +28,11 @@ final class SecondCallDetector {
     private @Nullable Call last;
 
     /** The latest call that belongs to a firing. {@code end} is null while it runs. */
-    private record Call(Thread thread, Moment start, @Nullable Moment end) {
+    private record Call(
+            Thread thread, Moment start, @Nullable Moment end) {
 
         boolean isFollowedBy(Thread caller, Moment now) {
-            return thread.equals(caller) && end != null
+            return (thread.equals(caller) && end != null)
                     ? now.since(end).compareTo(IN_TURN) < 0
                     : now.since(start).compareTo(AT_ONCE) < 0;
         }
