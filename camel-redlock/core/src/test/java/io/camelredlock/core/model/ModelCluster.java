@@ -38,9 +38,14 @@ public final class ModelCluster {
     }
 
     public ModelCluster(int nodes, Takeover takeover) {
+        this(nodes, takeover, new ModelStore());
+    }
+
+    /** The servers keep data of this kind. */
+    public ModelCluster(int nodes, Takeover takeover, ServerData kind) {
         this.takeover = takeover;
         servers = IntStream.rangeClosed(1, nodes)
-                .mapToObj(number -> new ModelServer(time, "node-" + number))
+                .mapToObj(number -> new ModelServer(time, "node-" + number, kind.empty()))
                 .toList();
     }
 

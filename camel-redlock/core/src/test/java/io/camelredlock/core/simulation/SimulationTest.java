@@ -53,7 +53,7 @@ class SimulationTest {
             case KEY_AND_META_DELETED -> takeover == Takeover.STRICT;
             case GRANTS_WITHOUT_CAUSE_TO_WAIT -> takeover == Takeover.GUARDED;
             case QUIET_RELEASES -> takeover != Takeover.STRICT;
-            case WAITS -> takeover != Takeover.CLASSIC;
+            case WAITS, WORK_OUTLASTED_LEASE -> takeover != Takeover.CLASSIC;
             default ->
                 !figure.needsRoutes()
                         && !figure.needsConfirmed()
