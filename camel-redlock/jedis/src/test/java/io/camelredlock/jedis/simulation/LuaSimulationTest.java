@@ -39,8 +39,8 @@ class LuaSimulationTest {
                             Figure.FAILED_OVER,
                             Figure.FORCED_RELEASE,
                             Figure.ADOPTIONS,
-Figure.HEIRS,
-Figure.WORK_OUTLASTED_LEASE,
+                            Figure.HEIRS,
+                            Figure.WORK_OUTLASTED_LEASE,
                             Figure.HEALS);
         }
     }
