@@ -12,11 +12,13 @@ import static io.camelredlock.jedis.claim.Rivals.waiter;
 import static io.camelredlock.jedis.fixture.Engines.await;
 import static io.camelredlock.jedis.fixture.Engines.key;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.HeldLock;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Resource;
@@ -175,15 +177,18 @@ final class ClaimedWorkIT {
 
     private static void lockUnderCall(Rivals rivals) throws Exception {
         Redlock worker = rivals.member("worker");
-        try (LongWork work = LongWork.under(worker, LOCK)) {
-            assertThat(work.inside(() -> worker.lock(LOCK).tryLock())).isTrue();
-            lose(rivals, work);
-            CompletableFuture<Lease> waiter = waiter(rivals.member("rival"));
-            awaitClaim(worker, STOCK, waiter);
+        try (LongWork pooledThread = LongWork.under(worker, "prices")) {
+            CompletableFuture<Lease> waiter = pooledThread.inside(() -> {
+                assertThatThrownBy(() -> worker.use(patient(worker, LOCK), (lease, signal) -> {
+                            worker.lock(LOCK).lock();
+                            rivals.server().flush();
+                            return awaitClaim(worker, STOCK, new CompletableFuture<>());
+                        }))
+                        .isInstanceOf(LeaseLostException.class);
+                return waiter(rivals.member("rival"));
+            });
 
-            work.end();
-
-            assertThat(get(waiter).fencingToken()).isGreaterThan(work.lease().fencingToken());
+            assertThat(get(waiter).isValid()).isTrue();
         }
     }
 
