@@ -22,7 +22,7 @@ public final class TokenGenerator {
 
     /**
      * Makes the token of a claim: the second half of its lease's, which is random for an heir too, and a sign by which
-     * the nodes know it (S-X).
+     * the nodes know it (S-X2).
      */
     public static Token ofClaim(Token lost) {
         return new Token(lost.value().substring(SHARED_DIGITS) + "!");

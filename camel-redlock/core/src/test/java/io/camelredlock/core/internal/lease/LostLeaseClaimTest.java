@@ -11,6 +11,7 @@ import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.internal.takeover.InfoLog;
@@ -215,6 +216,28 @@ final class LostLeaseClaimTest {
     }
 
     @Test
+    void oneNodeOfThreeEndsNoClaim() {
+        ModelCluster three = new ModelCluster(3);
+        Member holder = three.member("holder", RedlockOptions.builder());
+        Member operator = three.member("operator", RedlockOptions.builder());
+        Lease lease = three.await(waiter(holder.redlock())).orElseThrow();
+        holder.redlock().threadLocks().keepOthersOut(lease);
+        three.servers().forEach(ModelServer::forget);
+        three.pass(MINUTE);
+
+        List.of(1, 2).forEach(node -> operator.link(node).refuse(command -> command.verb() == Verb.FORCE));
+        three.awaitFailure(operator.redlock().forceReleaseAsync(Resource.lock("stock")));
+        CompletableFuture<Optional<Lease>> waiter = waiter(operator.redlock());
+        three.pass(MINUTE);
+
+        assertThat(waiter).isNotDone();
+        operator.link(1).refuse(command -> false);
+        operator.link(2).refuse(command -> false);
+        three.await(operator.redlock().forceReleaseAsync(Resource.lock("stock")));
+        assertThat(three.await(waiter, MINUTE)).isPresent();
+    }
+
+    @Test
     void aClaimLastsUntilTheMarkOfItsWorkIsWritten() {
         Marks marks = worker.marks("mails", Duration.ofDays(1));
         Lease lease = work(request(worker));
@@ -258,9 +281,9 @@ final class LostLeaseClaimTest {
         holder.redlock().threadLocks().keepOthersOut(lease);
         holder.link(0).refuse(command -> command.verb() == Verb.EXTEND);
         roll.pass(MINUTE.plusMillis(millis));
-        CompletableFuture<Optional<Lease>> waiter = waiter(other.redlock());
 
         roll.servers().get(0).flush();
+        CompletableFuture<Optional<Lease>> waiter = waiter(other.redlock());
         roll.pass(MINUTE);
 
         assertThat(waiter).isNotDone();
