@@ -25,6 +25,7 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.Replication;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -48,7 +49,7 @@ final class ClaimAfterOutageIT {
     @Tag("slow")
     @Tag("servers")
     List<DynamicTest> outages() {
-        Scenarios all = new Scenarios(6);
+        Scenarios all = new Scenarios(6).add("the preset, a flush during the claim", onOneServer(ClaimAfterOutageIT::rollCall));
         for (int count : List.of(1, 3)) {
             all.add(count + " restart empty", far(count, ClaimAfterOutageIT::restartEmpty))
                     .add(count + " restart with their data", far(count, ClaimAfterOutageIT::restartLate))
@@ -99,6 +100,29 @@ final class ClaimAfterOutageIT {
             rivals.use(ClaimAfterOutageIT::preset, redis -> redis.addressLag(Duration.ofSeconds(1)));
             outlast(rivals, outage);
         });
+    }
+
+    /** A roll call takes less time than lies between two rounds of a claim, and no takeover wait follows it. */
+    private static void rollCall(Rivals rivals) throws Exception {
+        Duration ttl = Duration.ofSeconds(12);
+        rivals.use(options -> preset(options).ttl(ttl), redis -> redis.addressLag(Duration.ofSeconds(1)));
+        Redlock worker = rivals.member("worker");
+        Redlock rival = rivals.member("rival");
+        Callable<Boolean> areAdmitted =
+                () -> worker.rollCallObstacle().isEmpty() && rival.rollCallObstacle().isEmpty();
+        try (LongWork work = LongWork.under(worker, LOCK)) {
+            await().until(areAdmitted);
+            rivals.server().command("DEL", key(LOCK));
+            work.awaitLoss();
+            Engines.pass(ttl); // A member signs only after the deadline of a lost lease.
+            await().until(() -> rival.takeoverDelay().isEmpty() && areAdmitted.call());
+            await().until(() -> rivals.server().pttl(key(LOCK)) > ttl.toMillis() - 200);
+
+            rivals.server().flush();
+
+            work.assertKeepsOut(Rivals.waiter(rival), ttl.dividedBy(2));
+            assertThat(rival.tryAcquire("prices")).as("another lock, after the roll call").isPresent();
+        }
     }
 
     private static Scenarios.Scenario failOver(RedisNodes.Builder servers, Consumer<Replication> outage) {

@@ -24,8 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a claim begins and ends, in virtual time and with the default options (S-X). */
 final class LostLeaseClaimTest {
@@ -268,27 +266,6 @@ final class LostLeaseClaimTest {
         classic.pass(MINUTE);
 
         assertThat(classic.holders("stock")).isZero();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 600, 1_200, 1_800, 2_400})
-    void aRollCallEndsOnlyAfterTheClaimIsBack(int millis) {
-        ModelCluster roll = new ModelCluster(1, Takeover.ROLL_CALL);
-        Member holder = roll.member("holder", RedlockOptions.builder());
-        Member other = roll.member("other", RedlockOptions.builder());
-        List.of(holder, other).forEach(each -> each.link(0).checkEvery(Duration.ofMillis(200)));
-        Lease lease = roll.await(waiter(holder.redlock()), MINUTE).orElseThrow();
-        holder.redlock().threadLocks().keepOthersOut(lease);
-        holder.link(0).refuse(command -> command.verb() == Verb.EXTEND);
-        roll.pass(MINUTE.plusMillis(millis));
-
-        roll.servers().get(0).flush();
-        CompletableFuture<Optional<Lease>> waiter = waiter(other.redlock());
-        roll.pass(MINUTE);
-
-        assertThat(waiter).isNotDone();
-        roll.await(lease.releaseAsync());
-        assertThat(roll.await(waiter, TTL)).isPresent();
     }
 
     private LeaderElection loseTerm(AtomicBoolean works, Duration limit) {
