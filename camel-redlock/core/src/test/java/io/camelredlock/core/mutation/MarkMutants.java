@@ -74,7 +74,7 @@ final class MarkMutants {
             new Mutation(
                     "S-W10 the release is not put off",
                     "HeldLease",
-                    "event == null || event.isDone() || !isValid()",
+                    "event == null || event.isDone() || !keepsOthersOut()",
                     "true",
                     "MarkResenderTest#aWaitingMemberRepeatsNoTickAndKeepsThePause"),
             new Mutation(

@@ -128,8 +128,8 @@ enum Mutant {
             "HeldLease", "counted.get(node)", "node >= 0", "AcquireAttemptTest#onlyCountedNodesAreRaisedAfterTheWait"),
     TOO_LATE_AFTER_THE_RAISE(
             "GrantedNodes",
-            "if (isTooLate()) {",
-            "if (held) {",
+            "if (isTooLate() || leases",
+            "if (held || leases",
             "AcquireAttemptTest#aPauseDuringTheRaiseFailsTheAttempt"),
     LAST_SECOND_OF_A_VANISHED_KEY_IGNORED(
             "ModelScript",

@@ -53,14 +53,14 @@ final class WaitMutants {
             new Mutation(
                     "S-T4 a gap bounds the rise",
                     "ClockHistory",
-                    "afterGap.at(grant.sentNanos()).orWorse(trust)",
-                    "trust",
+                    "afterGap.orWorse(afterRefusal)",
+                    "afterRefusal",
                     "DoubleFaultTest#stepBackAndForwardWithinAGapIsOutwaited"),
             new Mutation(
                     "S-T4 random schedules step within a gap",
                     "ClockHistory",
-                    "afterGap.at(grant.sentNanos()).orWorse(trust)",
-                    "trust",
+                    "afterGap.orWorse(afterRefusal)",
+                    "afterRefusal",
                     "GUARDED:double_faults"),
             new Mutation(
                     "S-T4 an unknown end counts as none",

@@ -49,7 +49,8 @@ final class ClaimAfterOutageIT {
     @Tag("slow")
     @Tag("servers")
     List<DynamicTest> outages() {
-        Scenarios all = new Scenarios(6).add("the preset, a flush during the claim", onOneServer(ClaimAfterOutageIT::rollCall));
+        Scenarios all =
+                new Scenarios(6).add("the preset, a flush during the claim", onOneServer(ClaimAfterOutageIT::rollCall));
         for (int count : List.of(1, 3)) {
             all.add(count + " restart empty", far(count, ClaimAfterOutageIT::restartEmpty))
                     .add(count + " restart with their data", far(count, ClaimAfterOutageIT::restartLate))
@@ -108,8 +109,8 @@ final class ClaimAfterOutageIT {
         rivals.use(options -> preset(options).ttl(ttl), redis -> redis.addressLag(Duration.ofSeconds(1)));
         Redlock worker = rivals.member("worker");
         Redlock rival = rivals.member("rival");
-        Callable<Boolean> areAdmitted =
-                () -> worker.rollCallObstacle().isEmpty() && rival.rollCallObstacle().isEmpty();
+        Callable<Boolean> areAdmitted = () ->
+                worker.rollCallObstacle().isEmpty() && rival.rollCallObstacle().isEmpty();
         try (LongWork work = LongWork.under(worker, LOCK)) {
             await().until(areAdmitted);
             rivals.server().command("DEL", key(LOCK));
@@ -121,7 +122,9 @@ final class ClaimAfterOutageIT {
             rivals.server().flush();
 
             work.assertKeepsOut(Rivals.waiter(rival), ttl.dividedBy(2));
-            assertThat(rival.tryAcquire("prices")).as("another lock, after the roll call").isPresent();
+            assertThat(rival.tryAcquire("prices"))
+                    .as("another lock, after the roll call")
+                    .isPresent();
         }
     }
 
