@@ -101,7 +101,7 @@ final class BootSourcesIT {
             Rehearsal rehearsal = new Rehearsal(new SpringBoot(), row, source, POOL);
 
             assertThatThrownBy(rehearsal.orderlyDrill()::run)
-                    .hasMessageContaining("no change: ok")
+                    .hasMessageContaining("OK no change:")
                     .hasMessageFindingMatch("new leader: [^\\n]*STANDSTILL");
         }
     }

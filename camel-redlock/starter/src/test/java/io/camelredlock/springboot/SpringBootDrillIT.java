@@ -54,8 +54,8 @@ final class SpringBootDrillIT {
                 routes.from("master:inbox:file:" + inbox + "?noop=true").process(this::store));
 
         assertThatThrownBy(drill::run)
-                .hasMessageStartingWith("The route failed the drill.\nno change: ok; longest gap ")
-                .hasMessageContainingAll("new leader: REPEATED ", "deployment: REPEATED ")
+                .hasMessageStartingWith("The route failed the drill.\nOK no change: longest gap ")
+                .hasMessageContainingAll("FAILED new leader: REPEATED ", "FAILED deployment: REPEATED ")
                 .hasMessageEndingWith(" 0 never arrived, and 0 arrived too late.");
     }
 

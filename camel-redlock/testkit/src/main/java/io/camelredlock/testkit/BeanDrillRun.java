@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.testkit;
 
-import static io.camelredlock.testkit.DrillVerdict.inWords;
+import static io.camelredlock.testkit.ReportLines.inWords;
 import static io.camelredlock.testkit.internal.drill.DrillCluster.require;
 
 import io.camelredlock.testkit.BeanDrill.Caller;
@@ -15,11 +15,9 @@ import io.camelredlock.testkit.internal.drill.DrilledMethod;
 import io.camelredlock.testkit.internal.drill.ObservedCall;
 import io.camelredlock.testkit.internal.server.OperatingSystem;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,22 +26,21 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One run of a {@link BeanDrill}. Each event has the same steps: cause calls, hold one, play the fault, let the call
- * go, wait for its repeat and for new work, stop the calls, and run the user's check. The first failure ends the run,
- * because damaged data would fail each later check too.
+ * go, wait for its repeat and for new work, stop the calls, and run the user's check. A check that fails ends the run,
+ * because damaged data would fail each later check too. An overlap or a repeated tick fails it only at the end.
  *
  * <p>A check that came before the repeat would pass by accident, so the run first waits for whatever may still repeat
  * the held call. All times are those of the wall clock, which the members share with this JVM.
  */
 final class BeanDrillRun {
 
-    private static final Logger LOG = LoggerFactory.getLogger(BeanDrill.class);
     private static final Duration HOLD_AT_STOP = Duration.ofSeconds(5); // well within Spring's 30 s for a stop
     private static final Duration QUIET = Duration.ofSeconds(2); // more than a usual delay of a redelivery
+    private static final Duration OVERLAP = Duration.ofSeconds(1); // less than the 2 s that H2 waits for a locked row
+    private static final Duration BETWEEN_CHECKS = Duration.ofSeconds(1); // in which a job may fire
 
     private final BeanCluster members;
     private final DrilledMethod method;
@@ -52,8 +49,7 @@ final class BeanDrillRun {
     private final Duration patience;
     private final Duration longestHold;
     private final CallFlow flow;
-    private final Map<Event, Result> results = new EnumMap<>(Event.class);
-    private final List<String> lines = new ArrayList<>();
+    private final BeanDrillVerdict verdict;
     private String stage = "Before any event";
 
     BeanDrillRun(
@@ -61,12 +57,14 @@ final class BeanDrillRun {
             DrilledMethod method,
             @Nullable Caller caller,
             List<Executable> checks,
-            Duration patience) {
+            Duration patience,
+            BeanDrillVerdict verdict) {
         this.members = members;
         this.method = method;
         this.caller = caller;
         this.checks = checks;
         this.patience = patience;
+        this.verdict = verdict;
         this.longestHold = patience.dividedBy(2);
         this.flow = new CallFlow(caller == null ? (item, port) -> {} : caller::call);
     }
@@ -78,31 +76,16 @@ final class BeanDrillRun {
             check();
             for (Event event : events) {
                 if (event == Event.STOP && OperatingSystem.IS_WINDOWS) {
-                    note(event, "not played, because Windows has no signal for an orderly stop");
+                    verdict.skip(event, "Windows has no signal for an orderly stop");
                 } else {
                     stage = "At the event '" + inWords(event) + "'";
                     play(event);
-                    check();
                 }
             }
         } catch (AssertionError failure) {
-            lines.add(0, method + " failed the drill. " + stage + ": " + failure.getMessage());
-            lines.add("The members' logs are in " + members.keepLogs());
-            throw new AssertionError(String.join("\n", lines), failure);
+            throw verdict.abort(stage, failure);
         }
-        warnIfNothingRanAgain();
-        return new Report(results, lines);
-    }
-
-    private void warnIfNothingRanAgain() {
-        boolean mayRepeat = !method.isJob() || !results.keySet().equals(Set.of(Event.STOP));
-        if (mayRepeat && results.values().stream().noneMatch(Result::repeated)) {
-            String warning = method.isJob()
-                    ? "No tick ran again, so the drill proves little. Play a crash, and leave more time between two ticks than a run takes."
-                    : "No lock ran again, so the drill proves little. Let the calls share one lock.";
-            lines.add(warning);
-            LOG.warn(warning);
-        }
+        return verdict.conclude();
     }
 
     private void play(Event event) throws InterruptedException {
@@ -122,11 +105,13 @@ final class BeanDrillRun {
             members.await(longestHold, () -> successors(held).findAny().isPresent());
         }
         members.resumeTicks();
+        boolean passedCheck = false;
         try {
             awaitWorkAfter(letGo);
-            settle();
+            check();
+            passedCheck = true;
         } finally {
-            record(event, held, began, heldUntil);
+            verdict.record(event, resultOf(held, began, heldUntil), held, passedCheck);
         }
     }
 
@@ -145,15 +130,15 @@ final class BeanDrillRun {
     }
 
     /**
-     * Returns the last time at which the call is known to have been held. A stop that keeps the lock must not run into
-     * its time-out.
+     * Returns the last time at which the call is known to have been held. A rival gets time to read what the held call
+     * has not yet committed. A stop that keeps the lock must not run into its time-out.
      */
     private long keepHolding(Event event, BeanMember holder, ObservedCall held) throws InterruptedException {
         long[] heldUntil = {held.entered()};
         long endAtStop = System.currentTimeMillis() + HOLD_AT_STOP.toMillis();
         members.await(longestHold, () -> {
-            boolean hasCompany = rivals(held).findAny().isPresent();
             long now = System.currentTimeMillis();
+            boolean hasCompany = rivals(held).anyMatch(call -> now > call.entered() + OVERLAP.toMillis());
             boolean isAlive = holder.isAlive();
             heldUntil[0] = isAlive ? now : heldUntil[0];
             return hasCompany || !isAlive || (event == Event.STOP && now > endAtStop && !held.hasLostItsLock());
@@ -201,31 +186,20 @@ final class BeanDrillRun {
         }
     }
 
-    private void record(Event event, ObservedCall held, long began, long heldUntil) {
+    private Result resultOf(ObservedCall held, long began, long heldUntil) {
         boolean overlapped = rivals(held).anyMatch(call -> call.entered() <= heldUntil);
-        boolean repeated = successors(held).anyMatch(call -> call.tick() == held.tick());
+        boolean repeated = method.isJob()
+                ? enteredAfter(held.entered()).anyMatch(this::repeatsTick)
+                : successors(held).findAny().isPresent();
         Optional<Duration> gap = Stream.concat(successors(held), enteredAfter(began))
                 .findFirst()
                 .map(next -> Duration.ofMillis(Math.max(0, next.entered() - began)));
-        results.put(event, new Result(overlapped, repeated, gap.orElse(Duration.ZERO)));
-        note(
-                event,
-                String.join(
-                        "; ",
-                        overlapped ? "a second member entered" : "no second member entered",
-                        (method.isJob() ? "the tick" : "the lock") + (repeated ? " ran again" : " did not run again"),
-                        "the held call " + (held.hasEnded() ? held.outcome() : "ended with its JVM"),
-                        gap.map(time -> "next run after " + time.toMillis() + " ms")
-                                .orElse("no next run")));
-        require(
-                event != Event.STOP || !overlapped,
-                "Two members overlapped at an orderly stop, so the lock ended before the call did.");
+        return new Result(overlapped, repeated, gap);
     }
 
-    private void note(Event event, String result) {
-        String line = inWords(event) + ": " + result;
-        lines.add(line);
-        LOG.info("Drill, {}", line);
+    private boolean repeatsTick(ObservedCall call) {
+        return call.tick() != 0
+                && enteredAfter(0).anyMatch(first -> first.entered() < call.entered() && first.tick() == call.tick());
     }
 
     private void check() throws InterruptedException {
@@ -235,12 +209,27 @@ final class BeanDrillRun {
             Awaitility.await()
                     .dontCatchUncaughtExceptions()
                     .pollDelay(Duration.ZERO)
+                    .pollInterval(method.isJob() ? BETWEEN_CHECKS : Duration.ofMillis(100))
                     .atMost(patience)
-                    .until(() -> passesChecks(failure));
+                    .until(() -> method.isJob() ? passesChecksBetweenRuns(failure) : passesChecks(failure));
         } catch (ConditionTimeoutException late) {
             Throwable last = failure.get();
             throw new AssertionError(
-                    "The check has not come true" + after(patience) + " " + (last == null ? "It hangs." : last), last);
+                    "The check has not come true" + after(patience) + " "
+                            + (last == null ? "It hangs, or a run of the job does." : last),
+                    last);
+        }
+    }
+
+    /** A tick that had begun but not yet written would hide another that wrote twice. */
+    private boolean passesChecksBetweenRuns(AtomicReference<@Nullable Throwable> failure) throws InterruptedException {
+        members.skipTicks();
+        try {
+            members.await(patience, members::runsNoTick);
+            List<Instant> before = members.ticks();
+            return passesChecks(failure) && members.ticks().equals(before);
+        } finally {
+            members.resumeTicks();
         }
     }
 

@@ -104,7 +104,7 @@ final class DrillBadDaysIT {
         FolderApplication application = new FolderApplication(folder, BUSY + "&preMove=taken", 300);
 
         assertThatThrownBy(application.drill().crashes(application::launch)::run)
-                .hasMessageContainingAll("The route failed the drill.", "crash: MISSING 1 ", " 1 never arrived")
+                .hasMessageContainingAll("The route failed the drill.", "FAILED crash: MISSING 1 ", " 1 never arrived")
                 .hasMessageNotContaining("cut off");
         application.assertNothingRuns();
     }
@@ -132,7 +132,7 @@ final class DrillBadDaysIT {
         });
 
         assertThatThrownBy(drill.lostLeases()::run)
-                .hasMessageContainingAll("deployment: ok", "cut off: ok", "comeback: STANDSTILL");
+                .hasMessageContainingAll("OK deployment:", "OK cut off:", "FAILED comeback: STANDSTILL");
         bench.assertNothingRuns();
     }
 

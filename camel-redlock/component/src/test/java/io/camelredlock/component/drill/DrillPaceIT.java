@@ -44,7 +44,7 @@ final class DrillPaceIT {
         Report report =
                 new FolderApplication(folder, options, stepMillis).drill().run();
 
-        assertThat(report.toString()).contains("deployment: ok").doesNotContain("met running work");
+        assertThat(report.toString()).contains("OK deployment:").doesNotContain("met running work");
     }
 
     /** A batch whose items arrive one by one looks like a slow route, until it waits for the next hundred. */
@@ -116,7 +116,7 @@ final class DrillPaceIT {
         assertThat(report.longestGap(NEW_LEADER)).isGreaterThan(Duration.ofSeconds(10));
         assertThat(report.longestGap(DEPLOYMENT)).isLessThan(Duration.ofSeconds(10));
         assertThat(report.toString())
-                .contains("new leader: ok; longest gap "
+                .contains("OK new leader: longest gap "
                         + report.longestGap(NEW_LEADER).toMillis() + " ms");
     }
 

@@ -113,7 +113,7 @@ final class DrillVerdictsIT {
 
         assertThat(report.toString())
                 .containsPattern(
-                        "^no change: ok;.*\nnew leader: ok;.*\nsecond term: ok;.*\nno leader: ok;.*\ndeployment: ok;.*\nOf ")
+                        "^OK no change:.*\nOK new leader:.*\nOK second term:.*\nOK no leader:.*\nOK deployment:.*\nOf ")
                 .endsWith(" items, 0 never arrived, and 0 arrived too late.");
         assertThat(bench.contexts).hasSize(4).allMatch(context -> context.isStopped());
     }
@@ -134,7 +134,7 @@ final class DrillVerdictsIT {
 
         assertThatThrownBy(drill.tolerate(MISSING)::run)
                 .hasMessageContainingAll(
-                        "new leader: ok", "second term: STANDSTILL for 10000 ms; MISSING", "no leader: ok")
+                        "OK new leader:", "FAILED second term: STANDSTILL for 10000 ms; MISSING", "OK no leader:")
                 .hasMessageFindingMatch(" 0 never arrived, and [1-9]\\d+ arrived too late");
         bench.assertNothingRuns();
     }
@@ -148,8 +148,8 @@ final class DrillVerdictsIT {
 
         assertThatThrownBy(drill::run)
                 .hasMessageContainingAll(
-                        "The route failed the drill.", "second term: ok", "no leader: MISSING 1 (item ")
-                .hasMessageContainingAll("deployment: ok", " 1 never arrived");
+                        "The route failed the drill.", "OK second term:", "FAILED no leader: MISSING 1 (item ")
+                .hasMessageContainingAll("OK deployment:", " 1 never arrived");
     }
 
     private void toleratedRepetitions(DrillBench bench) throws Exception {
@@ -160,25 +160,25 @@ final class DrillVerdictsIT {
                 .map(event -> report.count(REPEATED, event))
                 .containsExactly(0, 2, 0, 0, 0);
         assertThat(List.of(MISSING, REPEATED, STANDSTILL)).map(report::count).containsExactly(0, 2, 0);
-        assertThat(report.toString()).contains("new leader: REPEATED 2 (among items 0 to 1), tolerated");
+        assertThat(report.toString()).contains("TOLERATED new leader: REPEATED 2 (among items 0 to 1), tolerated");
         bench.assertNothingRuns();
     }
 
     private void tooManyRepetitions(DrillBench bench) {
         assertThatThrownBy(repeatsTwoAtNewLeader(bench).tolerate(REPEATED).tolerate(REPEATED, NEW_LEADER, 1)::run)
-                .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1), but at most 1 tolerated");
+                .hasMessageContaining("FAILED new leader: REPEATED 2 (among items 0 to 1), but at most 1 tolerated");
     }
 
     private void maximumForAllEvents(DrillBench bench) {
         assertThatThrownBy(repeatsTwoAtNewLeader(bench).tolerate(REPEATED, 1)::run)
-                .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1), but at most 1 tolerated");
+                .hasMessageContaining("FAILED new leader: REPEATED 2 (among items 0 to 1), but at most 1 tolerated");
     }
 
     private void repetitionsElsewhere(DrillBench bench) {
         assertThatThrownBy(repeatsTwoAtNewLeader(bench)
                         .tolerate(REPEATED, DEPLOYMENT)
                         .tolerate(MISSING)::run)
-                .hasMessageContaining("new leader: REPEATED 2 (among items 0 to 1); longest gap ");
+                .hasMessageContaining("FAILED new leader: REPEATED 2 (among items 0 to 1); longest gap ");
     }
 
     private static LeaderChangeDrill repeatsTwoAtNewLeader(DrillBench bench) {

@@ -3,9 +3,9 @@ package io.camelredlock.springboot.drill;
 
 import static io.camelredlock.testkit.BeanDrill.Event.CRASH;
 import static io.camelredlock.testkit.BeanDrill.Event.CUT_OFF;
-import static io.camelredlock.testkit.BeanDrill.Event.REDIS_AWAY;
-import static io.camelredlock.testkit.BeanDrill.Event.REDIS_EMPTY;
 import static io.camelredlock.testkit.BeanDrill.Event.STOP;
+import static io.camelredlock.testkit.BeanDrill.Fault.OVERLAP;
+import static io.camelredlock.testkit.BeanDrill.Fault.REPEATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,18 +45,19 @@ final class BeanDrillIT {
                     .property("broker", broker.url())
                     .calls((item, port) -> broker.send(item))
                     .check(() -> assertThat(balance(database)).isEqualTo(broker.sent()))
+                    .tolerate(OVERLAP, CUT_OFF)
                     .run();
 
-            assertThat(report.toString().lines())
-                    .map(line -> line.replaceAll("; next run after \\d+ ms$", ""))
+            String passed = "the check passed; the call was held before its commit, and ";
+            assertThat(linesWithoutGaps(report))
                     .containsExactly(
-                            "stop: no second member entered; the lock ran again; the held call returned",
-                            "crash: no second member entered; the lock ran again; the held call ended with its JVM",
-                            "cut off: a second member entered; the lock ran again; the held call threw LeaseLostException",
-                            "Redis away: a second member entered; the lock ran again; the held call threw LeaseLostException",
-                            "Redis empty: a second member entered; the lock ran again; the held call threw LeaseLostException");
-            assertThat(Stream.of(Event.values()).filter(report::overlapped))
-                    .containsExactly(CUT_OFF, REDIS_AWAY, REDIS_EMPTY);
+                            "OK stop: " + passed + "returned",
+                            "OK crash: " + passed + "ended with its JVM",
+                            "TOLERATED cut off: OVERLAP, tolerated; " + passed + "threw LeaseLostException",
+                            "OK Redis away: " + passed + "threw LeaseLostException",
+                            "OK Redis empty: " + passed + "threw LeaseLostException");
+            assertThat(Stream.of(Event.values()).filter(report::overlapped)).containsExactly(CUT_OFF);
+            assertThat(Event.values()).allMatch(report::repeated);
             assertThat(report.gap(STOP)).isGreaterThanOrEqualTo(Duration.ofSeconds(5));
         }
     }
@@ -77,7 +78,7 @@ final class BeanDrillIT {
             assertThatThrownBy(drill::run)
                     .hasMessageStartingWith(
                             "Wallet.book failed the drill. At the event 'crash': The check has not come true within 30 s.")
-                    .hasMessageContainingAll("[balance]", "\ncrash: no second member entered; the lock ran again;")
+                    .hasMessageContainingAll("[balance]", "\nFAILED crash: the check did not pass;")
                     .hasMessageNotContaining("cut off");
             assertThat(balance(database)).isEqualTo(broker.sent() - 1);
         }
@@ -87,32 +88,85 @@ final class BeanDrillIT {
         return database.number("SELECT balance FROM wallet");
     }
 
+    private static Stream<String> linesWithoutGaps(Report report) {
+        return report.toString().lines().map(line -> line.replaceAll("; next run after \\d+ ms$", ""));
+    }
+
+    @Test
+    void aFacadeWhoseServiceLosesAnUpdateFails() throws Exception {
+        try (Database database = new Database(Teller.SCHEMA)) {
+            BeanDrill drill = Teller.drill(database)
+                    .events(CUT_OFF)
+                    .tolerate(OVERLAP, CUT_OFF)
+                    .patience(Duration.ofSeconds(40));
+
+            assertThatThrownBy(drill::run)
+                    .hasMessageStartingWith("Facade.book failed the drill. At the event 'cut off': The check has not")
+                    .hasMessageContaining("\nFAILED cut off: OVERLAP, tolerated; the check did not pass;"
+                            + " the call was held before its commit");
+            assertThat(database.number(Teller.LOST_UPDATES)).isEqualTo(1);
+        }
+    }
+
+    /** The job never asks about its lock, so its run is done after an outage, although the drill sees the loss. */
     @Test
     void aJobThatUpsertsWithItsTokenPasses() throws Exception {
         try (Database database = new Database(Reporting.SCHEMA)) {
-            Report report = Reporting.drill("upsert", database).run();
+            Report report = Reporting.drill("upsert", database)
+                    .tolerate(REPEATED, CRASH, CUT_OFF)
+                    .tolerate(OVERLAP, CUT_OFF)
+                    .run();
 
-            assertThat(report.toString().lines()).hasSize(5);
-            assertThat(Stream.of(Event.values()).filter(report::overlapped))
-                    .as("A member that reaches Redis keeps the others out of its job.%n%s", report)
-                    .containsExactly(CUT_OFF);
-            assertThat(Stream.of(Event.values()).filter(report::repeated))
-                    .contains(CRASH, CUT_OFF)
-                    .doesNotContain(STOP);
-            assertThat(report.toString())
-                    .contains("cut off: a second member entered; the tick ran again; the held call ");
+            String passed = "the check passed; the call was held at its end, outside any transaction, and ";
+            assertThat(linesWithoutGaps(report))
+                    .containsExactly(
+                            "OK stop: " + passed + "returned",
+                            "TOLERATED crash: REPEATED, tolerated; " + passed + "ended with its JVM",
+                            "TOLERATED cut off: OVERLAP, tolerated; REPEATED, tolerated; " + passed
+                                    + "returned without its lock",
+                            "OK Redis away: " + passed + "returned without its lock",
+                            "OK Redis empty: " + passed + "returned without its lock");
+            assertThat(Stream.of(Event.values()).filter(report::overlapped)).containsExactly(CUT_OFF);
+            assertThat(Stream.of(Event.values()).filter(report::repeated)).containsExactly(CRASH, CUT_OFF);
         }
     }
 
     @Test
-    void aJobThatAppendsWithoutATransactionFails() throws Exception {
+    void aCheckThatCountsTheTicksFindsOneThatWroteTwice() throws Exception {
         try (Database database = new Database(Reporting.SCHEMA)) {
-            BeanDrill drill = Reporting.drill("append", database).events(CRASH).patience(SHORT_PATIENCE);
+            BeanDrill drill = Reporting.withoutCheck("appendLate", database);
+            drill.check(() -> database.number(Reporting.ROWS) == drill.ticks().size())
+                    .events(CRASH)
+                    .tolerate(REPEATED, CRASH)
+                    .patience(SHORT_PATIENCE);
 
             assertThatThrownBy(drill::run)
-                    .hasMessageStartingWith("Jobs.append failed the drill. At the event 'crash': The check has not")
-                    .hasMessageContainingAll("The check returned false.", "; the tick ran again;");
+                    .hasMessageStartingWith("Jobs.appendLate failed the drill. At the event 'crash': The check has not")
+                    .hasMessageContainingAll(
+                            "The check returned false.",
+                            "\nFAILED crash: REPEATED, tolerated; the check did not pass;");
             assertThat(database.number(Reporting.DUPLICATES)).isEqualTo(1);
+            assertThat(drill.ticks()).isSorted().doesNotHaveDuplicates().hasSizeGreaterThan(2);
+        }
+    }
+
+    @Test
+    void aFaultFailsWhateverTheCheckSaysUnlessItIsToleratedAtItsEvent() throws Exception {
+        try (Database database = new Database(Reporting.SCHEMA)) {
+            BeanDrill drill = Reporting.withoutCheck("append", database)
+                    .check(() -> true)
+                    .events(CRASH, CUT_OFF)
+                    .tolerate(OVERLAP, CRASH)
+                    .tolerate(REPEATED, CUT_OFF);
+
+            assertThatThrownBy(drill::run)
+                    .hasMessageStartingWith("Jobs.append failed the drill. Work overlapped or ran twice.")
+                    .hasMessageContainingAll(
+                            "add tolerate(REPEATED, CRASH).tolerate(OVERLAP, CUT_OFF).\n",
+                            "\nFAILED crash: REPEATED; the check passed;",
+                            "\nFAILED cut off: OVERLAP; REPEATED, tolerated; the check passed;",
+                            "\nThe members' logs are in ");
+            assertThat(database.number(Reporting.DUPLICATES)).isEqualTo(2);
         }
     }
 
@@ -123,11 +177,10 @@ final class BeanDrillIT {
                 .property("frees-at-stop", "counter a")
                 .property("spring.main.allow-circular-references", "true")
                 .calls((item, port) -> answers.add(Counting.request(port, "/count?name=a")))
-                .check(() -> true);
+                .check(() -> true)
+                .events(STOP);
 
-        assertThatThrownBy(drill::run)
-                .hasMessageContainingAll(
-                        "At the event 'stop': Two members overlapped", "\nstop: a second member entered;");
+        assertThatThrownBy(drill::run).hasMessageContaining("\nFAILED stop: OVERLAP; the check passed;");
         assertThat(answers).containsExactly("platform thread, JDK proxy");
     }
 
@@ -147,7 +200,8 @@ final class BeanDrillIT {
                 .hasMessageContainingAll(
                         "At the event 'crash': The work stands still",
                         "last threw java.net.ConnectException",
-                        "the lock did not run again; the held call ended with its JVM; no next run");
+                        "\nFAILED crash: the check did not pass;",
+                        "ended with its JVM; no next run");
     }
 
     @Test
@@ -160,6 +214,7 @@ final class BeanDrillIT {
                 .run();
 
         assertThat(report.overlapped(STOP)).isFalse();
-        assertThat(report.toString()).endsWith("so the drill proves little. Let the calls share one lock.");
+        assertThat(report.toString())
+                .endsWith("\nWARNING No lock ran again, so the drill proves little. Let the calls share one lock.");
     }
 }

@@ -3,6 +3,7 @@ package io.camelredlock.springboot.drill;
 
 import static io.camelredlock.testkit.BeanDrill.Event.CRASH;
 import static io.camelredlock.testkit.BeanDrill.Event.STOP;
+import static io.camelredlock.testkit.BeanDrill.Fault.REPEATED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,11 +24,12 @@ final class BeanDrillOnWindowsIT {
         try (Database database = new Database(Reporting.SCHEMA)) {
             Report report = Reporting.drill("appendInTransaction", database)
                     .events(STOP, CRASH)
+                    .tolerate(REPEATED, CRASH)
                     .run();
 
             assertThat(report.toString())
-                    .startsWith("stop: not played, because Windows has no signal for an orderly stop\n"
-                            + "crash: no second member entered; the tick ran again;");
+                    .startsWith("SKIPPED stop: Windows has no signal for an orderly stop\n"
+                            + "TOLERATED crash: REPEATED, tolerated; the check passed;");
             assertThatThrownBy(Reporting.drill("upsert", database).events(STOP)::run)
                     .isInstanceOf(NotPossibleHereException.class);
         }

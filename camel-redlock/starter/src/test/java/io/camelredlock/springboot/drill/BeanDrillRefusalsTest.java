@@ -75,6 +75,11 @@ final class BeanDrillRefusalsTest {
     }
 
     @Test
+    void refusesToListTheTicksOfAMethodThatIsNoJob() {
+        assertThatIllegalStateException().isThrownBy(drill("handle")::ticks).withMessageContaining("runs no ticks");
+    }
+
+    @Test
     void refusesToRunWithoutACheckOrWithoutPatience() {
         assertThatIllegalStateException().isThrownBy(drill("handle")::run).withMessageContaining("has no check");
         assertThatIllegalArgumentException()

@@ -12,6 +12,7 @@ import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.springboot.WithLock;
 import io.camelredlock.springboot.drill.web.Counting;
 import io.camelredlock.testkit.BeanDrill;
+import io.camelredlock.testkit.FreePorts;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
@@ -101,13 +102,15 @@ final class BeanDrillSetUpIT {
                         "has started no Spring application with a bean of " + Bank.Wallet.class.getName());
     }
 
-    /** The members have settings for production, which the drill must fit to its Redis. */
+    /** The members have settings for production, which the drill must fit to its Redis and to one machine. */
     @Test
     void aMethodThatIsCalledOnlyFromItsOwnClassFailsAndTheMembersAreGone() {
         Set<Integer> answeringPorts = ConcurrentHashMap.newKeySet();
         BeanDrill drill = Counting.drill()
                 .property("camel.cluster.redlock.password", "of production")
                 .property("camel.cluster.redlock.key-prefix", "shop:")
+                .property("management.server.address", "127.0.0.1")
+                .property("management.server.port", Integer.toString(FreePorts.next()))
                 .calls((item, port) -> {
                     Counting.request(port, "/within");
                     answeringPorts.add(port);

@@ -3,6 +3,8 @@ package io.camelredlock.springboot.drill;
 
 import static io.camelredlock.testkit.BeanDrill.Event.CUT_OFF;
 import static io.camelredlock.testkit.BeanDrill.Event.STOP;
+import static io.camelredlock.testkit.BeanDrill.Fault.OVERLAP;
+import static io.camelredlock.testkit.BeanDrill.Fault.REPEATED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.springboot.drill.web.Counting;
@@ -29,10 +31,12 @@ final class BeanDrillVirtualThreadsIT {
             Report report = Reporting.drill("appendInTransaction", database)
                     .property(VIRTUAL_THREADS, "true")
                     .events(STOP)
+                    .tolerate(REPEATED, STOP)
                     .run();
 
             assertThat(report.toString())
-                    .startsWith("stop: no second member entered; the tick ran again; the held call ended with its JVM");
+                    .startsWith("TOLERATED stop: REPEATED, tolerated;")
+                    .contains("and ended with its JVM");
             assertThat(database.number("SELECT COUNT(*) FROM report WHERE thread LIKE 'VirtualThread%'"))
                     .isPositive();
         }
@@ -46,9 +50,11 @@ final class BeanDrillVirtualThreadsIT {
                 .calls((item, port) -> answers.add(Counting.request(port, "/count?name=a")))
                 .check(() -> assertThat(answers).containsExactly("virtual thread, JDK proxy"))
                 .events(CUT_OFF)
+                .tolerate(OVERLAP, CUT_OFF)
                 .run();
 
         assertThat(report.toString())
-                .startsWith("cut off: a second member entered; the lock ran again; the held call threw LeaseLost");
+                .startsWith("TOLERATED cut off: OVERLAP, tolerated;")
+                .contains("and threw LeaseLost");
     }
 }

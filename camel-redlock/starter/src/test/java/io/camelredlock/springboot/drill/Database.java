@@ -31,7 +31,7 @@ final class Database implements AutoCloseable {
     }
 
     String url() {
-        return "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/" + name;
+        return "jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/" + name + ";LOCK_TIMEOUT=60000";
     }
 
     int number(String query) {

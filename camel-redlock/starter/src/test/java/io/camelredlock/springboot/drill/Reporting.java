@@ -12,22 +12,28 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An application without a main method, whose two jobs each write one row for a tick. A property turns each on. */
+/** An application without a main method, whose jobs each write one row for a tick. A property turns each on. */
 @EnableAutoConfiguration
 @EnableScheduling
 @Import({Database.Client.class, Reporting.Jobs.class})
 final class Reporting {
 
     static final String SCHEMA = "CREATE TABLE report (tick BIGINT, fence BIGINT, thread VARCHAR)";
+    static final String ROWS = "SELECT COUNT(*) FROM report";
     static final String DUPLICATES = "SELECT COUNT(*) - COUNT(DISTINCT tick) FROM report";
 
-    /** Drills a job whose next tick is due long before its lock can run out. */
+    /** Drills a job whose next tick is due long before its lock can run out. Each tick must leave one row. */
     static BeanDrill drill(String job, Database database) {
+        BeanDrill drill = withoutCheck(job, database);
+        return drill.check(() -> database.number(DUPLICATES) == 0
+                && database.number(ROWS) == drill.ticks().size());
+    }
+
+    static BeanDrill withoutCheck(String job, Database database) {
         return new BeanDrill(Reporting.class, Jobs.class, job)
                 .property("spring.main.web-application-type", "none")
                 .property("database", database.url())
-                .property(job + ".cron", "*/2 * * * * *")
-                .check(() -> database.number(DUPLICATES) == 0);
+                .property(job + ".cron", "*/2 * * * * *");
     }
 
     static class Jobs {
@@ -62,6 +68,14 @@ final class Reporting {
                     "INSERT INTO report VALUES (?, 0, ?)",
                     CurrentTick.get().time().toEpochMilli(),
                     Thread.currentThread().toString());
+        }
+
+        /** For half of the time, one tick has begun and has no row yet. */
+        @Scheduled(cron = "${appendLate.cron:-}")
+        @OncePerTick("appendLate")
+        public void appendLate() throws InterruptedException {
+            Thread.sleep(1000);
+            append();
         }
 
         /**

@@ -11,14 +11,15 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Starts and steers the members of a drill of a method. Only the drill's own thread uses it. */
+/** Starts and steers the members of a drill of a method. The drill's thread and its check use it in turn. */
 public final class BeanCluster implements AutoCloseable {
 
     private static final Duration LONGEST_START = Duration.ofMinutes(3);
@@ -28,7 +29,7 @@ public final class BeanCluster implements AutoCloseable {
     private final Class<?> application;
     private final DrilledMethod method;
     private final Map<String, String> properties;
-    private final List<BeanMember> started = new ArrayList<>();
+    private final List<BeanMember> started = new CopyOnWriteArrayList<>();
     private final Path logs;
     private boolean keepsLogs;
 
@@ -84,6 +85,20 @@ public final class BeanCluster implements AutoCloseable {
         return started.stream().flatMap(BeanMember::calls);
     }
 
+    /** Returns each tick that has entered the method, once, and the oldest first. */
+    public List<Instant> ticks() {
+        return calls().map(ObservedCall::tick)
+                .filter(tick -> tick != 0)
+                .distinct()
+                .sorted()
+                .map(Instant::ofEpochMilli)
+                .toList();
+    }
+
+    public boolean runsNoTick() {
+        return running().flatMap(BeanMember::calls).allMatch(call -> call.tick() == 0 || call.hasEnded());
+    }
+
     /** Returns whether no call runs or waits for its lock, and none has for this long. */
     public boolean isQuietFor(Duration time) {
         long since = System.currentTimeMillis() - time.toMillis();
@@ -91,8 +106,8 @@ public final class BeanCluster implements AutoCloseable {
     }
 
     /**
-     * Holds the next call whose body returns, on either member. The later ticks of a job then wait for
-     * {@link #resumeTicks}.
+     * Holds the next call that reaches a commit or the end of its body, on either member. The members then skip the
+     * later ticks of a job until {@link #resumeTicks}.
      */
     public Optional<ObservedCall> holdNextCall(Duration atMost) throws InterruptedException {
         long since = System.currentTimeMillis();
@@ -105,6 +120,11 @@ public final class BeanCluster implements AutoCloseable {
             running().filter(member -> !member.equals(memberOf(held))).forEach(BeanMember::letGo);
         });
         return first;
+    }
+
+    /** Lets the members skip all firings of a job until {@link #resumeTicks}. */
+    public void skipTicks() {
+        tellAll(CallProbe.LAST_TICK + 1);
     }
 
     public void resumeTicks() {

@@ -4,7 +4,10 @@ package io.camelredlock.testkit.internal.drill;
 import static io.camelredlock.testkit.internal.drill.DrilledMethod.STARTER;
 import static java.util.Objects.requireNonNull;
 
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.testkit.internal.drill.ProbeLine.Kind;
+import java.lang.reflect.Field;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,17 +17,21 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Reports the calls of the drilled method in a member, and holds one on request. It adds two advices to the proxies
  * that the bean has. The outer one lies just outside the lock, and sees how a call ends. The inner one lies next to the
- * body, inside the transaction, and holds the call there. Thread-safe.
+ * body, inside the method's own transaction. It holds the call before the first commit within the body, or else at the
+ * body's end. Thread-safe.
  */
 final class CallProbe {
 
@@ -34,6 +41,7 @@ final class CallProbe {
     /** Followed by a tick, after which the member skips the job's firings, or by 0 to end that. */
     static final String LAST_TICK = "last tick ";
 
+    private static final String BEFORE_COMMIT = "before its commit";
     private static final Duration POLL = Duration.ofMillis(20);
     private static final long EARLY_FIRING_MILLIS = 20;
 
@@ -134,23 +142,46 @@ final class CallProbe {
             tokens.keySet().forEach(name -> details.add(name.toString()));
         }
         report(Kind.ENTERED, details.toArray(String[]::new));
-        Object result = call.proceed();
-        long goesBefore = goes.get();
-        if (holdsNext.getAndSet(false)) {
-            hold(goesBefore, tick.isPresent() ? tick.get() : askStarter("CurrentLock", "get"));
+        // A call that began before the drill's request may have committed already, so it is never held.
+        return holdsNext.get() ? proceedAndHold(call, tick.isPresent() ? lossOfTick() : lossOfLock()) : call.proceed();
+    }
+
+    private @Nullable Object proceedAndHold(MethodInvocation call, BooleanSupplier loss) throws Throwable {
+        Object result;
+        try (CommitWatch commits = CommitWatch.open(() -> holdIfAsked(BEFORE_COMMIT, loss))) {
+            result = call.proceed();
         }
+        holdIfAsked(CommitWatch.isInTransaction() ? BEFORE_COMMIT : "at its end, outside any transaction", loss);
         return result;
     }
 
+    /** Reads the lease behind the run's back: a job that has been told of its loss is repeated, even if it returns. */
+    private static BooleanSupplier lossOfTick() {
+        Object run = ((Optional<?>) askStarter("internal.job.CurrentJobCall", "run")).orElseThrow();
+        Field field = requireNonNull(ReflectionUtils.findField(JobRun.class, null, Lease.class));
+        ReflectionUtils.makeAccessible(field);
+        Lease lease = (Lease) requireNonNull(ReflectionUtils.getField(field, run));
+        return () -> lease.loss().isPresent();
+    }
+
+    private static BooleanSupplier lossOfLock() {
+        Object lock = askStarter("CurrentLock", "get");
+        return () -> ask(lock, "isLost").equals(true);
+    }
+
     /** Outlasts an interrupt, as work that does not block would. */
-    private void hold(long goesBefore, Object lock) throws ReflectiveOperationException {
-        report(Kind.HELD);
+    private void holdIfAsked(String place, BooleanSupplier loss) {
+        long goesBefore = goes.get();
+        if (!holdsNext.getAndSet(false)) {
+            return;
+        }
+        report(Kind.HELD, place);
         boolean isLost = false;
         boolean wasInterrupted = false;
         while (goes.get() == goesBefore) {
             wasInterrupted |= Thread.interrupted();
             LockSupport.parkNanos(POLL.toNanos());
-            if (!isLost && ask(lock, "isLost").equals(true)) {
+            if (!isLost && loss.getAsBoolean()) {
                 isLost = true;
                 report(Kind.LOST);
             }
@@ -164,16 +195,16 @@ final class CallProbe {
         ProbeLine.print(kind, currentCall.get(), List.of(details));
     }
 
-    private Optional<?> tick() throws ReflectiveOperationException {
+    private Optional<?> tick() {
         return method.isJob() ? (Optional<?>) askStarter("CurrentTick", "find") : Optional.empty();
     }
 
-    private static Object askStarter(String type, String staticMethod) throws ReflectiveOperationException {
-        return requireNonNull(
-                Class.forName(STARTER + type).getMethod(staticMethod).invoke(null));
+    private static Object askStarter(String type, String staticMethod) {
+        Class<?> owner = ClassUtils.resolveClassName(STARTER + type, CallProbe.class.getClassLoader());
+        return requireNonNull(ReflectionUtils.invokeMethod(ClassUtils.getMethod(owner, staticMethod), null));
     }
 
-    private static Object ask(Object target, String getter) throws ReflectiveOperationException {
-        return requireNonNull(target.getClass().getMethod(getter).invoke(target));
+    private static Object ask(Object target, String getter) {
+        return requireNonNull(ReflectionUtils.invokeMethod(ClassUtils.getMethod(target.getClass(), getter), target));
     }
 }

@@ -12,7 +12,8 @@ import org.springframework.util.ReflectionUtils;
  * The method that a drill watches. The starter's tests depend on this kit, so the kit knows the starter's types only by
  * name.
  */
-public record DrilledMethod(Class<?> bean, String name, int parameters, boolean isJob, boolean isLocked) {
+public record DrilledMethod(
+        Class<?> bean, String name, int parameters, boolean isJob, boolean repeatsTicks, boolean isLocked) {
 
     static final String STARTER = "io.camelredlock.springboot.";
 
@@ -26,14 +27,16 @@ public record DrilledMethod(Class<?> bean, String name, int parameters, boolean 
         Method method = found.iterator().next();
         MergedAnnotations annotations = MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
         MergedAnnotation<?> lock = annotations.get(STARTER + "WithLock");
-        boolean isJob = annotations.isPresent(STARTER + "OncePerTick");
+        MergedAnnotation<?> job = annotations.get(STARTER + "OncePerTick");
+        boolean isJob = job.isPresent();
         refuseIf(
                 !isJob && !lock.isPresent(),
                 label + " has neither @OncePerTick nor @WithLock. Name the class and the method that have one.");
         refuseIf(
                 lock.isPresent() && lock.getInt("permits") > 1,
                 label + " has several permits, so its calls may overlap. The drill can only judge a lock.");
-        return new DrilledMethod(bean, name, method.getParameterCount(), isJob, lock.isPresent());
+        boolean repeatsTicks = isJob && job.getValue("repeat", Boolean.class).orElse(true);
+        return new DrilledMethod(bean, name, method.getParameterCount(), isJob, repeatsTicks, lock.isPresent());
     }
 
     private static void refuseIf(boolean isUnfit, String reason) {

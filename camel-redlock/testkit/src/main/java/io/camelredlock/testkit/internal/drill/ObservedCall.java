@@ -37,9 +37,9 @@ public final class ObservedCall {
         return line == null ? 0 : line.time();
     }
 
-    /** The tick of a call that has entered, or 0 if it runs none. */
+    /** The tick, or 0 if the call runs none or has not entered. */
     public long tick() {
-        return Long.parseLong(details(Kind.ENTERED).get(0));
+        return entered() == 0 ? 0 : Long.parseLong(details(Kind.ENTERED).get(0));
     }
 
     public boolean sharesLockWith(ObservedCall other) {
@@ -58,6 +58,11 @@ public final class ObservedCall {
     boolean wasHeldSince(long time) {
         ProbeLine line = lines.get(Kind.HELD);
         return line != null && line.time() >= time;
+    }
+
+    /** Completes the sentence "The call was held ...". */
+    public String placeOfHold() {
+        return details(Kind.HELD).get(0);
     }
 
     public boolean hasLostItsLock() {

@@ -24,6 +24,7 @@ record ProbeLine(Kind kind, long call, long time, List<String> details) {
         CALLED,
         /** The details are the tick and the names of the locks. */
         ENTERED,
+        /** The detail is the place, in words. */
         HELD,
         LOST,
         RETURNED,

@@ -11,6 +11,7 @@ import java.io.InputStreamReader;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.SmartInstantiationAwareBeanPostProcessor;
@@ -21,6 +22,8 @@ import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.context.TypeExcludeFilter;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 import org.springframework.util.ReflectionUtils;
@@ -36,6 +39,7 @@ final class ProbedApplication
                 SmartInstantiationAwareBeanPostProcessor {
 
     private static final String NODES = "camel.cluster.redlock.nodes";
+    private static final String MANAGEMENT_PORT = "management.server.port";
 
     private final String redis = System.getProperty(NODES);
     private final DrilledMethod method;
@@ -85,6 +89,15 @@ final class ProbedApplication
     public void contextPrepared(ConfigurableApplicationContext context) {
         context.getBeanFactory().registerSingleton(TestComponents.class.getName(), new TestComponents());
         context.getBeanFactory().registerSingleton(getClass().getName(), this);
+        freeManagementPort(context.getEnvironment());
+    }
+
+    /** Two members cannot share a fixed port. An application without one keeps its actuator where it is. */
+    private static void freeManagementPort(ConfigurableEnvironment settings) {
+        int port = settings.getProperty(MANAGEMENT_PORT, Integer.class, 0);
+        if (port > 0 && port != settings.getProperty("server.port", Integer.class, 0)) {
+            settings.getPropertySources().addFirst(new MapPropertySource("beanDrill", Map.of(MANAGEMENT_PORT, "0")));
+        }
     }
 
     @Override
