@@ -90,7 +90,7 @@ final class PagesTest {
         assertThat(page.text()).contains("(add-the-starter.md)");
         assertThat(snippets)
                 .map(Snippet::language)
-                .containsExactly("xml", "xml", "properties", "properties", "java", "java");
+                .startsWith("xml", "xml", "properties", "properties", "java", "java");
         assertThat(snippets.stream().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
     }
 

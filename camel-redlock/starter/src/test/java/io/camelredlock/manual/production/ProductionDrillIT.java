@@ -43,7 +43,7 @@ final class ProductionDrillIT {
                 this::start, item -> Files.createFile(inbox.resolve(item + ".txt")), this::imported);
 
         drill.lostLeases();
-        drill.crashes(nodes -> JvmProcess.of(ProductionMember.class)
+        drill.crashes(nodes -> JvmProcess.of(Application.class)
                 .arguments(arguments(nodes))
                 .onLine(System.out::println)
                 .start());
@@ -80,5 +80,15 @@ final class ProductionDrillIT {
                 .results()
                 .map(line -> Integer.valueOf(line.group(1)))
                 .toList();
+    }
+
+    /** The main class, under the name that the manual's reader knows. */
+    static final class Application {
+
+        private Application() {}
+
+        public static void main(String[] arguments) {
+            ProductionMember.main(arguments);
+        }
     }
 }

@@ -1,0 +1,2 @@
+CREATE TABLE sales_tick (tick BIGINT PRIMARY KEY);
+CREATE TABLE report (text VARCHAR(100));
