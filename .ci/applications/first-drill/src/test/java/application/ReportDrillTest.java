@@ -22,7 +22,8 @@ class ReportDrillTest {
         try {
             drill.property("sales.cron", "*/2 * * * * *")
                     .property("spring.datasource.url", "jdbc:h2:tcp://localhost:" + database.getPort() + "/mem:sales")
-                    .check(() -> assertThat(sql.queryForList("SELECT * FROM report")).hasSameSizeAs(drill.ticks()))
+                    .check(() ->
+                            assertThat(sql.queryForList("SELECT * FROM report")).hasSameSizeAs(drill.ticks()))
                     .tolerate(Fault.REPEATED, Event.CRASH, Event.CUT_OFF)
                     .tolerate(Fault.OVERLAP, Event.CUT_OFF)
                     .run();

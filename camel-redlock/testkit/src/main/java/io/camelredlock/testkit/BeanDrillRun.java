@@ -101,7 +101,7 @@ final class BeanDrillRun {
                 members.await(patience, () -> !holder.isAlive() || (held.hasEnded() && event != Event.STOP)),
                 (held.hasEnded() ? "The member has not stopped" : "The held call has not ended") + after(patience));
         members.reconnectAll();
-        if (!held.hasEnded() || (method.isJob() && held.hasLostItsLock())) {
+        if (mayRunAgain(held)) {
             members.await(longestHold, () -> successors(held).findAny().isPresent());
         }
         members.resumeTicks();
@@ -113,6 +113,10 @@ final class BeanDrillRun {
         } finally {
             verdict.record(event, resultOf(held, began, heldUntil), held, passedCheck);
         }
+    }
+
+    private boolean mayRunAgain(ObservedCall held) {
+        return method.isJob() ? method.repeatsTicks() && (!held.hasEnded() || held.hasLostItsLock()) : !held.hasEnded();
     }
 
     private void inject(Event event, BeanMember holder, ObservedCall held) throws InterruptedException {

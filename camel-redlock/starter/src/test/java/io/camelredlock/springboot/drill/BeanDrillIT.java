@@ -3,6 +3,7 @@ package io.camelredlock.springboot.drill;
 
 import static io.camelredlock.testkit.BeanDrill.Event.CRASH;
 import static io.camelredlock.testkit.BeanDrill.Event.CUT_OFF;
+import static io.camelredlock.testkit.BeanDrill.Event.REDIS_AWAY;
 import static io.camelredlock.testkit.BeanDrill.Event.STOP;
 import static io.camelredlock.testkit.BeanDrill.Fault.OVERLAP;
 import static io.camelredlock.testkit.BeanDrill.Fault.REPEATED;
@@ -128,6 +129,31 @@ final class BeanDrillIT {
                             "OK Redis empty: " + passed + "returned without its lock");
             assertThat(Stream.of(Event.values()).filter(report::overlapped)).containsExactly(CUT_OFF);
             assertThat(Stream.of(Event.values()).filter(report::repeated)).containsExactly(CRASH, CUT_OFF);
+        }
+    }
+
+    @Test
+    void aJobThatLearnsOfAnOutageAfterItsCommitFailsByItsRepeat() throws Exception {
+        try (Database database = new Database(Reporting.SCHEMA)) {
+            BeanDrill drill = Reporting.withoutCheck("appendAndAsk", database)
+                    .check(() -> true)
+                    .events(REDIS_AWAY)
+                    .patience(Duration.ofSeconds(60));
+
+            assertThatThrownBy(drill::run)
+                    .hasMessageContaining("\nFAILED Redis away: REPEATED; the check passed;"
+                            + " the call was held before its commit, and threw LeaseLostException");
+            assertThat(database.number(Reporting.DUPLICATES)).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void aJobWithoutRepeatsPassesACrashWithoutATolerance() throws Exception {
+        try (Database database = new Database(Reporting.SCHEMA)) {
+            Report report =
+                    Reporting.drill("appendOnce", database).events(CRASH).run();
+
+            assertThat(report.toString()).startsWith("OK crash: ").doesNotContain("proves little");
         }
     }
 

@@ -10,7 +10,9 @@ import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** An application without a main method, whose jobs each write one row for a tick. A property turns each on. */
 @EnableAutoConfiguration
@@ -39,9 +41,11 @@ final class Reporting {
     static class Jobs {
 
         private final JdbcTemplate sql;
+        private final TransactionTemplate service;
 
-        Jobs(JdbcTemplate sql) {
+        Jobs(JdbcTemplate sql, PlatformTransactionManager transactions) {
             this.sql = sql;
+            this.service = new TransactionTemplate(transactions);
         }
 
         @Scheduled(cron = "${upsert.cron:-}")
@@ -68,6 +72,19 @@ final class Reporting {
                     "INSERT INTO report VALUES (?, 0, ?)",
                     CurrentTick.get().time().toEpochMilli(),
                     Thread.currentThread().toString());
+        }
+
+        @Scheduled(cron = "${appendAndAsk.cron:-}")
+        @OncePerTick("appendAndAsk")
+        public void appendAndAsk() {
+            service.executeWithoutResult(transaction -> append());
+            CurrentTick.assertLocked();
+        }
+
+        @Scheduled(cron = "${appendOnce.cron:-}")
+        @OncePerTick(value = "appendOnce", repeat = false)
+        public void appendOnce() {
+            append();
         }
 
         /** For half of the time, one tick has begun and has no row yet. */

@@ -4,10 +4,8 @@ package io.camelredlock.testkit.internal.drill;
 import static io.camelredlock.testkit.internal.drill.DrilledMethod.STARTER;
 import static java.util.Objects.requireNonNull;
 
-import io.camelredlock.core.Lease;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.testkit.internal.drill.ProbeLine.Kind;
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,6 +41,7 @@ final class CallProbe {
 
     private static final String BEFORE_COMMIT = "before its commit";
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration HEAD_START = Duration.ofSeconds(5);
     private static final long EARLY_FIRING_MILLIS = 20;
 
     private final DrilledMethod method;
@@ -52,6 +51,7 @@ final class CallProbe {
     private final AtomicLong goes = new AtomicLong();
     private volatile long lastTick;
     private volatile long lastFiring;
+    private volatile long lostCall;
 
     CallProbe(DrilledMethod method) {
         this.method = method;
@@ -113,7 +113,21 @@ final class CallProbe {
             report(Kind.THREW, thrown.getClass().getSimpleName());
             throw thrown;
         } finally {
+            if (currentCall.get() == lostCall) {
+                letOtherMemberRepeat();
+            }
             currentCall.set(enclosing);
+        }
+    }
+
+    /**
+     * Keeps the scheduler's thread. Its next task is the latest tick that fell due during the hold, which would take the
+     * place of a repeat.
+     */
+    private void letOtherMemberRepeat() {
+        long start = System.nanoTime();
+        while (lastTick > 0 && System.nanoTime() - start < HEAD_START.toNanos()) {
+            LockSupport.parkNanos(POLL.toNanos());
         }
     }
 
@@ -155,13 +169,10 @@ final class CallProbe {
         return result;
     }
 
-    /** Reads the lease behind the run's back: a job that has been told of its loss is repeated, even if it returns. */
+    /** Only peeks, because a job that has been told of its loss is repeated, even if it returns. */
     private static BooleanSupplier lossOfTick() {
-        Object run = ((Optional<?>) askStarter("internal.job.CurrentJobCall", "run")).orElseThrow();
-        Field field = requireNonNull(ReflectionUtils.findField(JobRun.class, null, Lease.class));
-        ReflectionUtils.makeAccessible(field);
-        Lease lease = (Lease) requireNonNull(ReflectionUtils.getField(field, run));
-        return () -> lease.loss().isPresent();
+        JobRun run = (JobRun) ((Optional<?>) askStarter("internal.job.CurrentJobCall", "run")).orElseThrow();
+        return () -> run.peekLoss().isPresent();
     }
 
     private static BooleanSupplier lossOfLock() {
@@ -183,6 +194,7 @@ final class CallProbe {
             LockSupport.parkNanos(POLL.toNanos());
             if (!isLost && loss.getAsBoolean()) {
                 isLost = true;
+                lostCall = currentCall.get();
                 report(Kind.LOST);
             }
         }

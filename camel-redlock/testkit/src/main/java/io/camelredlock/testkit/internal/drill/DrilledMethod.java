@@ -35,7 +35,7 @@ public record DrilledMethod(
         refuseIf(
                 lock.isPresent() && lock.getInt("permits") > 1,
                 label + " has several permits, so its calls may overlap. The drill can only judge a lock.");
-        boolean repeatsTicks = isJob && job.getValue("repeat", Boolean.class).orElse(true);
+        boolean repeatsTicks = isJob && job.getBoolean("repeat");
         return new DrilledMethod(bean, name, method.getParameterCount(), isJob, repeatsTicks, lock.isPresent());
     }
 
