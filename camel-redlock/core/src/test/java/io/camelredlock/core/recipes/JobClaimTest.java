@@ -382,6 +382,75 @@ final class JobClaimTest {
         assertThat(events).containsExactly(Event.RAN);
     }
 
+    @Test
+    void aSecondLossOfDataDoesNotHideTheRun() {
+        Member worker = new Member("worker");
+        Member later = new Member("later");
+        List<Instant> repeated = new ArrayList<>();
+        worker.job.watch(null);
+
+        loseAndRegain(worker, new Member("other"), run -> {
+            play(Outage.EMPTY_RESTART);
+            cluster.pass(MINUTE);
+            cluster.servers().get(0).links().forEach(link -> link.down(true));
+            later.links.forEach(link -> link.down(false));
+            later.job.watch(repeated::add);
+            cluster.pass(MINUTE);
+        });
+
+        assertThat(repeated).containsExactly(tick);
+    }
+
+    @Test
+    void withoutRepeatsATickThatTheNextOneOvertakesCountsAsFailed() {
+        Member worker = new Member("worker");
+        Member other = new Member("other");
+        other.job.repeat(false);
+        worker.begin(worker.job.request());
+        worker.links.forEach(link -> link.down(true));
+
+        other.fire(tick.plus(HOUR));
+        cluster.pass(MINUTE);
+
+        assertThat(other.hasBegun()).isTrue();
+        assertThat(events).containsExactly(Event.FAILED);
+    }
+
+    @Test
+    void withoutRepeatsARunThatWasThoughtDeadCanStillSucceed() {
+        Member worker = new Member("worker");
+        Member other = new Member("other");
+        other.job.repeat(false).watch(null);
+
+        worker.work(List.of(other), run -> {
+            worker.links.forEach(link -> link.down(true));
+            cluster.pass(MINUTE);
+            assertThat(other.job.status().outcome()).isEqualTo(Outcome.FAILED);
+            worker.links.forEach(link -> link.down(false));
+        });
+        cluster.pass(MINUTE);
+
+        assertThat(other.hasBegun()).isFalse();
+        assertThat(other.job.status().outcome()).isEqualTo(Outcome.SUCCEEDED);
+    }
+
+    @Test
+    void theLossOfAnotherJobIsNoReasonToRepeat() {
+        Member worker = new Member("worker");
+        ScheduledJob another = new ScheduledJob(worker.engine, "another", Schedule.every(HOUR));
+        cluster.await(another.begin(tick, another.request(), true), MINUTE)
+                .orElseThrow()
+                .keepOthersOut();
+
+        worker.work(List.of(), run -> {
+            play(Outage.HANG);
+            assertThat(run.peekLoss()).isPresent();
+        });
+        cluster.pass(MINUTE);
+
+        assertThat(events).containsExactly(Event.RAN);
+    }
+
     private void loseAndRegain(Member worker, Member other, Consumer<JobRun> rest) {
         worker.work(List.of(other), run -> {
             play(Outage.HANG);
