@@ -47,6 +47,7 @@ record TickRecordMember(ScheduledJob job, Instant tick) {
             case "succeed" -> run(JobRun::succeed);
             case "fail" -> run(run -> run.fail("the test fails it"));
             case "cutOff" -> run(run -> run.cutOff("the test stops it"));
+            case "giveBack" -> run(run -> run.giveBack());
             case "die" -> run(run -> CompletableFuture.completedStage(null));
             case "outcome" -> outcome();
             case "again" -> runAgain();
