@@ -52,6 +52,7 @@ final class HeirsIT {
             "part",
             "shared-parts",
             "queued",
+            "permit",
             "kept",
             "kept-java",
             "default-timeout");
@@ -83,12 +84,15 @@ final class HeirsIT {
             addHandlers(r);
             addLaterHandlers(r);
             addCallers(r);
+            addPermits(r);
             addReturning(r);
         });
         members.begin(HEIRS);
         members.begin(RETURNING);
-        HEIRS.forEach(
-                name -> members.compete(name.equals("default-timeout") ? "direct:patient" : "direct:enter", name));
+        members.send(members.a, "direct:other-permit", "permit", "nobody");
+        await().until(() -> members.journal("other permit").has("begins"));
+        Map<String, String> ownSteps = Map.of("default-timeout", "direct:patient", "permit", "direct:permitted");
+        HEIRS.forEach(name -> members.compete(ownSteps.getOrDefault(name, "direct:enter"), name));
         RETURNING.forEach(name -> members.compete("direct:enter", name));
 
         members.restartRedis();
@@ -106,6 +110,7 @@ final class HeirsIT {
                     .startsWith("begins", "ends")
                     .hasSize(5));
         });
+        handlerMayEnd.open();
         members.awaitNothingHeld();
     }
 
@@ -210,6 +215,15 @@ final class HeirsIT {
                 .to("direct:locked");
         r.from("direct:kept").process(inTransaction(exchange -> sendAnew("direct:enter", exchange)));
         r.from("direct:kept-java").process(inTransaction(use("retry")));
+    }
+
+    private void addPermits(RouteBuilder r) {
+        r.from("direct:permitted").errorHandler(r.noErrorHandler()).to(LOCK + "&permits=2").to("direct:work");
+        r.from("direct:permit").doTry().to("direct:permitted").doCatch(LeaseLostException.class).to("direct:permitted");
+        r.from("direct:other-permit").to(LOCK + "&permits=2").process(exchange -> {
+            members.journal("other permit").write("begins");
+            handlerMayEnd.pass();
+        });
     }
 
     private void addReturning(RouteBuilder r) {
