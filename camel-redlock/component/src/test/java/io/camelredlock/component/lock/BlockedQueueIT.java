@@ -74,7 +74,8 @@ final class BlockedQueueIT extends OneLockContext {
         CompletableFuture<Void> sending = CompletableFuture.runAsync(
                 () -> IntStream.range(0, 60).forEach(any -> sender.sendBody(QUEUE + "&blockWhenFull=true", 0)));
 
-        await().until(() -> queued() == 20 || sending.isDone());
+        // A consumer that begins before its context has started sleeps for a second, while the queue fills.
+        await().until(() -> (queued() == 20 && inFlight() > 0) || sending.isDone());
         await().during(Duration.ofMillis(300)).until(() -> queued() == 20 || sending.isDone());
         assertThat(inFlight()).isOne();
         theirs.release();

@@ -3,7 +3,7 @@ package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.internal.camel.PooledExchanges;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
-import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import org.apache.camel.CamelContext;
 
@@ -18,11 +18,11 @@ final class StartRefusals {
         if (PooledExchanges.areOn(context) && breaksWithPool(outline, context)) {
             PooledExchanges.refuse(context, "Route '" + id + "'");
         }
-        if (!checked.acknowledged().contains(FindingId.SHARED_JOB_NAME)) {
-            SharedJobNames.of(outline).stream().findFirst().ifPresent(risk -> {
+        for (Risk risk : SharedJobNames.of(outline)) {
+            if (!checked.acknowledged().contains(risk.id())) { // too costly to read for every route
                 throw new IllegalStateException(checked.findingOf(risk) + " If the routes are meant to be one job, set "
                         + Acknowledgements.PREFIX + id + "=" + risk.id() + ", and the same for the other route");
-            });
+            }
         }
     }
 
