@@ -218,8 +218,15 @@ final class HeirsIT {
     }
 
     private void addPermits(RouteBuilder r) {
-        r.from("direct:permitted").errorHandler(r.noErrorHandler()).to(LOCK + "&permits=2").to("direct:work");
-        r.from("direct:permit").doTry().to("direct:permitted").doCatch(LeaseLostException.class).to("direct:permitted");
+        r.from("direct:permitted")
+                .errorHandler(r.noErrorHandler())
+                .to(LOCK + "&permits=2")
+                .to("direct:work");
+        r.from("direct:permit")
+                .doTry()
+                .to("direct:permitted")
+                .doCatch(LeaseLostException.class)
+                .to("direct:permitted");
         r.from("direct:other-permit").to(LOCK + "&permits=2").process(exchange -> {
             members.journal("other permit").write("begins");
             handlerMayEnd.pass();

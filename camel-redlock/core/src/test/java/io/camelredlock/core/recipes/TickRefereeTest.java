@@ -228,7 +228,8 @@ final class TickRefereeTest {
 
         void stop() {
             isGone = true;
-            runs.forEach(run -> cluster.await(run.cutOff("it stops").thenRun(run.lease()::releaseAsync), Duration.ofMinutes(1)));
+            runs.forEach(run ->
+                    cluster.await(run.cutOff("it stops").thenRun(run.lease()::releaseAsync), Duration.ofMinutes(1)));
             runs.clear();
             crash();
         }
