@@ -125,13 +125,19 @@ abstract class WatchedMembers extends TwoMembers {
         }
     }
 
-    /** Returns what a listener of the application has last heard. */
+    /**
+     * Lets a lead again beside its hung exchange, and returns what a listener of the application has last heard. An
+     * operator ends the claim, so that no test waits for a long shutdown time-out.
+     */
     AtomicBoolean loseAndRegainLease(RedisNodes nodes) throws Exception {
         AtomicBoolean onDuty = new AtomicBoolean();
         a.view("orders").addEventListener((CamelClusterEventListener.Leadership)
                 (view, leader) -> onDuty.set(view.getLocalMember().isLeader()));
         nodes.forEach(RedisNode::freeze);
         await("the stop counts as hung").during(TestMember.TTL).untilFalse(onDuty);
+        if (a.context.getShutdownStrategy().getTimeout() > PATIENCE.toSeconds()) {
+            admin.abandon("orders");
+        }
         nodes.forEach(RedisNode::thaw);
         await().untilTrue(onDuty);
         return onDuty;

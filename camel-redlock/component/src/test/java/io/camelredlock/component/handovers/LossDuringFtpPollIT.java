@@ -77,11 +77,7 @@ final class LossDuringFtpPollIT {
                 SeparateGroup group = new SeparateGroup(REDIS.nodes(), name)) {
             RouteBuilder route =
                     poller(name, ftp.admit(name) + "&delete=true&scheduler=" + loss.scheduler, stall, delivered);
-            TestMember member = group.start(
-                            List.of(name),
-                            only -> TestMember.of(links.addresses(), only)
-                                    .withShortTtl()
-                                    .route(route))
+            TestMember member = group.start(List.of(name), only -> member(links, only).route(route))
                     .get(0);
             await(name + " polls").until(stall.reached::get);
 
@@ -104,6 +100,13 @@ final class LossDuringFtpPollIT {
 
             assertThat(delivered).containsExactlyInAnyOrder(1, 2, 3);
         }
+    }
+
+    /** A hung exchange holds up the next term until the shutdown time-out. */
+    private static TestMember member(NodeLinks links, String name) {
+        TestMember member = TestMember.of(links.addresses(), name).withShortTtl();
+        member.context.getShutdownStrategy().setTimeout(10);
+        return member;
     }
 
     private static RouteBuilder poller(String namespace, String uri, Stall stall, Set<Integer> delivered) {

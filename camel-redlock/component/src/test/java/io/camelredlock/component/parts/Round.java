@@ -45,6 +45,8 @@ final class Round {
     Stream<DynamicTest> play(int nodeCount) throws Exception {
         try (RedisNodes nodes = RedisNodes.start(nodeCount);
                 TestMember member = TestMember.of(nodes, "a").addService()) {
+            // A step that waits for the next term also holds that term up, for at most this time.
+            member.context.getShutdownStrategy().setTimeout(10);
             sources.connect(member.context);
             for (Referee referee : referees) {
                 member.route(new CellRoute(referee, sources.create(referee.cell)));
