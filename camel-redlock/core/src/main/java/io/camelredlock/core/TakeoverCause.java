@@ -19,7 +19,7 @@ public enum TakeoverCause {
     CLOCK_STEP,
     /**
      * The server, the network or the member paused or was slow, so a step of the server's clock would have gone
-     * unnoticed.
+     * unnoticed. Or the server has refused requests, so a holder that it has refused too may be about to return.
      */
     PAUSE,
     /** An operator released this lock by force, and its holder may not have noticed yet. */

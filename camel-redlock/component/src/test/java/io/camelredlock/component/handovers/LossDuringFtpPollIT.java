@@ -77,7 +77,8 @@ final class LossDuringFtpPollIT {
                 SeparateGroup group = new SeparateGroup(REDIS.nodes(), name)) {
             RouteBuilder route =
                     poller(name, ftp.admit(name) + "&delete=true&scheduler=" + loss.scheduler, stall, delivered);
-            TestMember member = group.start(List.of(name), only -> member(links, only).route(route))
+            TestMember member = group.start(
+                            List.of(name), only -> member(links, only).route(route))
                     .get(0);
             await(name + " polls").until(stall.reached::get);
 

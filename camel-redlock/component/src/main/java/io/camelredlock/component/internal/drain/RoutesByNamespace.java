@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.support.LifecycleStrategySupport;
+import org.apache.camel.support.service.ServiceHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,11 +104,19 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
         return under(namespace).stream().anyMatch(RouteWorkProbe::isBusy);
     }
 
-    /** Whether an exchange that began in the term with this fencing token still runs in a route of the namespace. */
+    /** Whether work of the term with this fencing token still runs in a route of the namespace, or may still begin. */
     public boolean isBusyInTerm(String namespace, long token) {
         return under(namespace).stream()
-                .anyMatch(route ->
-                        RunningCompletions.isBusyInTerm(route, token).orElseGet(() -> RouteWorkProbe.isBusy(route)));
+                .anyMatch(route -> awaitsItsPolicy(route)
+                        || RunningCompletions.isBusyInTerm(route, token).orElseGet(() -> RouteWorkProbe.isBusy(route)));
+    }
+
+    /**
+     * Whether a ClusteredRoutePolicy has yet to stop the consumer. Camel stops one route at a time, so that takes as
+     * long as the work of any other route that is stopping.
+     */
+    private static boolean awaitsItsPolicy(Route route) {
+        return RouteNamespaces.stopsByPolicy(route) && ServiceHelper.isStarted(route.getConsumer());
     }
 
     /** Watches the exchanges of the routes that belong to no namespace. */

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.drain;
+
+import io.camelredlock.component.internal.camel.RouteNamespaces;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.apache.camel.AsyncCallback;
+import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
+import org.apache.camel.Route;
+import org.apache.camel.support.LifecycleStrategySupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the steps of parts and of aggregated groups as work of a leader's term, for its claim after an outage. Such a
+ * step can outlast the exchange that has entered the clustered route: a group completes on a timer, and with
+ * {@code stopOnException} the first part that the loss fails ends the whole exchange. Thread-safe.
+ */
+public final class LeadersCopies extends LifecycleStrategySupport {
+
+    private final Map<String, Route> clustered = new ConcurrentHashMap<>();
+
+    private LeadersCopies() {}
+
+    /** Returns the one instance of the context, which knows the routes that start after the first call. */
+    public static synchronized LeadersCopies of(CamelContext context) {
+        LeadersCopies copies = context.getCamelContextExtension().getContextPlugin(LeadersCopies.class);
+        if (copies == null) {
+            copies = new LeadersCopies();
+            context.getCamelContextExtension().addContextPlugin(LeadersCopies.class, copies);
+            context.addLifecycleStrategy(copies);
+        }
+        return copies;
+    }
+
+    /**
+     * Counts a step of the copy until the returned callback has run.
+     *
+     * @param routeOfStep counts if the copy stems from no clustered route, as a group from a database does not
+     */
+    public AsyncCallback beginStep(Exchange copy, @Nullable String routeOfStep, AsyncCallback callback) {
+        Route source = find(copy.getFromRouteId());
+        Route route = source != null ? source : find(routeOfStep);
+        return route == null ? callback : RunningCompletions.beginStep(route, copy, callback);
+    }
+
+    private @Nullable Route find(@Nullable String id) {
+        return id == null ? null : clustered.get(id);
+    }
+
+    @Override
+    public void onRoutesAdd(Collection<Route> routes) {
+        for (Route route : routes) {
+            boolean isClustered = RouteNamespaces.namespacesOf(route).findAny().isPresent();
+            clustered.compute(route.getRouteId(), (id, old) -> isClustered ? route : null);
+        }
+    }
+
+    @Override
+    public void onRoutesRemove(Collection<Route> routes) {
+        routes.forEach(route -> clustered.remove(route.getRouteId()));
+    }
+}
