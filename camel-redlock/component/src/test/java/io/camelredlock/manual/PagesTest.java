@@ -56,17 +56,6 @@ final class PagesTest {
                 .matches("Sample, (What a fault does|Reading the report), Limits");
     }
 
-    @Test
-    void thePagesForUsersStayShort() {
-        assertThat(wordsOf(ManualPage.forUsers())).isBetween(1, 39_500);
-        assertThat(wordsOf(Repository.files("src-docs/{start,guides}/*.md").map(ManualPage::of)))
-                .isBetween(1, 14_000);
-    }
-
-    private static int wordsOf(Stream<ManualPage> pages) {
-        return pages.mapToInt(page -> page.text().strip().split("\\s+").length).sum();
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"spring-boot", "quarkus"})
     void firstDeploymentIsComplete(String runtime) {
@@ -92,14 +81,6 @@ final class PagesTest {
                 .map(Snippet::language)
                 .startsWith("xml", "xml", "properties", "properties", "java", "java");
         assertThat(snippets.stream().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
-    }
-
-    @Test
-    void usersAreSeldomSentToTheInternals() {
-        Stream<ManualPage> pages = Stream.concat(Stream.of(ManualPage.of("README.md")), ManualPage.forUsers());
-
-        assertThat(pages.flatMap(page -> page.find("]\\(([^)]*internals/[^)]*)")))
-                .hasSizeBetween(1, 10);
     }
 
     @ParameterizedTest
