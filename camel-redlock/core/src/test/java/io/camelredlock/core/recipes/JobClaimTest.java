@@ -464,6 +464,24 @@ final class JobClaimTest {
         assertThat(events).containsExactly(Event.RAN);
     }
 
+    /** No scheduler fires such a tick again, so only a repeat of its caller can finish it. */
+    @Test
+    void aTaskIsCutOffWithATickThatItHasBegunItself() {
+        Member worker = new Member("worker");
+        ScheduledJob tenant = new ScheduledJob(worker.engine, "north", Schedule.UNKNOWN);
+
+        worker.work(List.of(), run -> {
+            JobRun part = cluster.await(tenant.begin(tick, tenant.request(), false), MINUTE)
+                    .orElseThrow();
+            part.keepOthersOut();
+            play(Outage.HANG);
+            cluster.await(part.cutOff("it has lost its lock"), MINUTE);
+        });
+        cluster.pass(MINUTE);
+
+        assertThat(events).containsExactly(Event.FAILED);
+    }
+
     /** In neither case does an acquisition of the engine fail by itself. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
