@@ -100,8 +100,20 @@ public record MarkRounds(NodeGroup nodes, Duration retention) {
         });
     }
 
+    /**
+     * Withdraws what a round without a quorum has left in the queues. Its retries would otherwise pile up there, until
+     * no command gets a timely answer, not even an extension or a claim.
+     */
     private CompletableFuture<Votes> ask(Command command, Round.Handler handler) {
-        return new Round(nodes, new InlineSerialExecutor(), handler).ask(node -> command);
+        Round round = new Round(nodes, new InlineSerialExecutor(), handler);
+        CompletableFuture<Votes> decision = round.decision().thenApply(votes -> {
+            if (!isDecided(votes)) {
+                round.withdrawUnwritten();
+            }
+            return votes;
+        });
+        round.start(node -> command);
+        return decision;
     }
 
     private Command command(MarkAction action, Resource mark, long number) {

@@ -4,6 +4,7 @@ package io.camelredlock.core.internal.mark;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.camelredlock.core.Call;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Marks;
@@ -15,6 +16,7 @@ import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -55,6 +57,17 @@ class MarksTest {
 
         assertThat(cluster.servers())
                 .allSatisfy(server -> assertThat(server.markOf(MARK)).hasValue(7));
+    }
+
+    @Test
+    void failedRoundsLeaveNothingInTheQueueOfABusyNode() {
+        List<Call> backlog = new ArrayList<>();
+        member.links().forEach(link -> link.queueIn(backlog));
+
+        cluster.awaitFailure(marks.readAsync("1"));
+        cluster.awaitFailure(marks.writeAsync("1", 7));
+
+        assertThat(backlog).isNotEmpty().noneMatch(Call::begin);
     }
 
     @Test
