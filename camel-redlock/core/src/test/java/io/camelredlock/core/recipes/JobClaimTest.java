@@ -7,25 +7,20 @@ import io.camelredlock.core.CapturedLog;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.BlockingCall;
 import io.camelredlock.core.model.ModelCluster;
-import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.recipes.JobStatus.Event;
 import io.camelredlock.core.recipes.JobStatus.Outcome;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -36,24 +31,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A long run meets an outage, with default options and in virtual time. The test plays its faults inside the task. */
-final class JobClaimTest {
+/** A long run meets an outage. The test plays its faults inside the task. */
+final class JobClaimTest extends HourlyJobScene {
 
     private static final Resource LOCK = Resource.lock("report");
     private static final Duration TTL = RedlockOptions.defaults().ttl();
-    private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration MINUTE = Duration.ofMinutes(1);
-    private static final Duration HOUR = Duration.ofHours(1);
-
-    enum Outage {
-        EMPTY_RESTART,
-        LONG_RESTART,
-        HANG
-    }
-
-    private final List<Event> events = new ArrayList<>();
-    private ModelCluster cluster = new ModelCluster(1);
-    private Instant tick = Instant.EPOCH;
 
     @ParameterizedTest
     @CsvSource({
@@ -434,94 +416,6 @@ final class JobClaimTest {
         assertThat(other.job.status().outcome()).isEqualTo(Outcome.SUCCEEDED);
     }
 
-    enum OtherRun {
-        WAITS_FOR_A_THREAD,
-        WORKS,
-        ENDS_IN_THE_OUTAGE
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void theLossOfAnotherJobIsNoReasonToRepeat(OtherRun state) {
-        Member worker = new Member("worker");
-        ScheduledJob another = new ScheduledJob(worker.engine, "another", Schedule.every(HOUR));
-        JobRun other = cluster.await(another.begin(tick, another.request(), true), MINUTE)
-                .orElseThrow();
-        if (state != OtherRun.WAITS_FOR_A_THREAD) {
-            other.keepOthersOut();
-        }
-
-        worker.work(List.of(), run -> {
-            worker.links.forEach(link -> link.down(true));
-            if (state == OtherRun.ENDS_IN_THE_OUTAGE) {
-                other.succeed();
-            }
-            play(Outage.LONG_RESTART);
-            assertThat(run.peekLoss()).isPresent();
-        });
-        cluster.pass(MINUTE);
-
-        assertThat(events).containsExactly(Event.RAN);
-    }
-
-    /** No scheduler fires such a tick again, so only a repeat of its caller can finish it. */
-    @Test
-    void aTaskIsCutOffWithATickThatItHasBegunItself() {
-        Member worker = new Member("worker");
-        ScheduledJob tenant = new ScheduledJob(worker.engine, "north", Schedule.UNKNOWN);
-
-        worker.work(List.of(), run -> {
-            JobRun part = cluster.await(tenant.begin(tick, tenant.request(), false), MINUTE)
-                    .orElseThrow();
-            part.keepOthersOut();
-            play(Outage.HANG);
-            cluster.await(part.cutOff("it has lost its lock"), MINUTE);
-        });
-        cluster.pass(MINUTE);
-
-        assertThat(events).containsExactly(Event.FAILED);
-    }
-
-    /** In neither case does an acquisition of the engine fail by itself. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aTaskThatGivesUpAWaitOrCannotReadAKeyIsCutOff(boolean waits) {
-        Member worker = new Member("worker");
-        Once mails = new Once(worker.engine, "mails");
-
-        worker.work(List.of(), run -> {
-            worker.links.forEach(link -> link.down(true));
-            if (waits) {
-                worker.engine.acquireAsync(worker.engine.request("customer")).cancel(true);
-            } else {
-                cluster.awaitFailure(BlockingCall.begin(cluster.time(), () -> mails.isDone("ann")));
-            }
-            play(Outage.LONG_RESTART);
-        });
-        cluster.pass(MINUTE);
-
-        assertThat(events).containsExactly(Event.FAILED);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"LONG_RESTART, 0", "LONG_RESTART, 30", "EMPTY_RESTART, 0", "EMPTY_RESTART, 30"})
-    void aRunThatEndsLongBeforeRedisReturnsIsDone(Outage outage, long secondsInOutage) {
-        Member worker = new Member("worker");
-        Member other = new Member("other");
-
-        worker.work(List.of(other), run -> {
-            List.of(worker, other).forEach(member -> member.links.forEach(link -> link.down(true)));
-            cluster.pass(Duration.ofSeconds(secondsInOutage));
-        });
-        cluster.pass(MINUTE.multipliedBy(5));
-        play(outage);
-        cluster.pass(MINUTE);
-
-        assertThat(other.hasBegun()).isFalse();
-        assertThat(other.job.status().outcome()).isEqualTo(Outcome.SUCCEEDED);
-        assertThat(cluster.holders("report")).isZero();
-    }
-
     private void loseAndRegain(Member worker, Member other, Consumer<JobRun> rest) {
         worker.work(List.of(other), run -> {
             play(Outage.HANG);
@@ -530,88 +424,5 @@ final class JobClaimTest {
             assertThat(cluster.holders("report")).isPositive();
             rest.accept(run);
         });
-    }
-
-    private void play(Outage outage) {
-        List<ModelNode> links = cluster.servers().stream()
-                .flatMap(server -> server.links().stream())
-                .toList();
-        links.forEach(outage == Outage.HANG ? ModelNode::freeze : link -> link.down(true));
-        cluster.pass(outage == Outage.EMPTY_RESTART ? SECOND : Duration.ofSeconds(12));
-        if (outage != Outage.HANG) {
-            cluster.servers().forEach(outage == Outage.EMPTY_RESTART ? ModelServer::forget : ModelServer::restart);
-        }
-        // The worker returns last, so that the others get the lock first.
-        for (int index = links.size() - 1; index >= 0; index--) {
-            if (outage == Outage.HANG) {
-                links.get(index).thaw();
-            } else {
-                links.get(index).down(false);
-            }
-        }
-    }
-
-    private Instant now() {
-        return Instant.ofEpochMilli(cluster.time().wallMillis());
-    }
-
-    /** A member of an hourly job. A run that falls to it waits in {@code threads} until the test starts it. */
-    private final class Member {
-
-        final Queue<Runnable> threads = new ArrayDeque<>();
-        final List<ModelNode> links;
-        final Redlock engine;
-        final ScheduledJob job;
-
-        Member(String id) {
-            this(id, RedlockOptions.builder());
-        }
-
-        Member(String id, RedlockOptionsBuilder options) {
-            ModelCluster.Member member = cluster.member(id, options);
-            links = member.links();
-            engine = member.redlock();
-            job = new ScheduledJob(engine, "report", Schedule.every(HOUR));
-            job.addListener(events::add);
-            tick = Instant.ofEpochMilli(now().toEpochMilli() / HOUR.toMillis() * HOUR.toMillis());
-        }
-
-        void fire(Instant time) {
-            job.run(time, threads::add, run -> {});
-        }
-
-        boolean hasBegun() {
-            return !threads.isEmpty();
-        }
-
-        JobRun begin(LeaseRequest request) {
-            return cluster.await(job.begin(tick, request, true), MINUTE).orElseThrow();
-        }
-
-        /** Runs the tick here while the others wait for it. The job would only log a failed assertion of its task. */
-        void work(List<Member> others, Consumer<JobRun> task) {
-            CompletableFuture<Runnable> thread = new CompletableFuture<>();
-            CompletableFuture<Boolean> ended = new CompletableFuture<>();
-            job.run(tick, thread::complete, run -> {
-                try {
-                    task.accept(run);
-                    ended.complete(true);
-                } catch (RuntimeException | AssertionError failed) {
-                    ended.completeExceptionally(failed);
-                }
-            });
-            Runnable work = cluster.await(thread, MINUTE);
-            others.forEach(other -> other.fire(tick));
-            cluster.pass(SECOND);
-            work.run();
-            assertThat(ended.getNow(false)).as("the task has run").isTrue();
-        }
-
-        void closeEngine() {
-            cluster.await(BlockingCall.begin(cluster.time(), () -> {
-                engine.close();
-                return true;
-            }));
-        }
     }
 }
