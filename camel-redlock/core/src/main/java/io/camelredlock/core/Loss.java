@@ -9,8 +9,10 @@ import java.util.List;
  * @param reason the kind of loss
  * @param detail a description for logs
  * @param votes the answers that ended the lease, in the configured order; empty if it ended for another reason
+ * @param wouldRecur whether a repeat of the work would end the same way although Redis is well, as after
+ *     {@code maxHold}, a refused adoption, or the ttl of a lease without automatic extension
  */
-public record Loss(Reason reason, String detail, List<Vote> votes) {
+public record Loss(Reason reason, String detail, List<Vote> votes, boolean wouldRecur) {
 
     /** The kinds of loss. */
     public enum Reason {
@@ -35,6 +37,15 @@ public record Loss(Reason reason, String detail, List<Vote> votes) {
 
     public Loss {
         votes = List.copyOf(votes);
+    }
+
+    /** Creates a loss that would recur only if its reason is an act of the holder, or {@code maxHold}. */
+    public Loss(Reason reason, String detail, List<Vote> votes) {
+        this(
+                reason,
+                detail,
+                votes,
+                reason == Reason.RELEASED || reason == Reason.HANDED_OVER || reason == Reason.HELD_TOO_LONG);
     }
 
     /**

@@ -3,9 +3,11 @@ package io.camelredlock.component.parts;
 
 import static org.apache.camel.builder.Builder.constant;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import java.nio.file.Files;
@@ -183,6 +185,34 @@ class CatchAllsIT extends OneItem {
         redis.get(0).command("SET", "redlock:busy", "of another member");
 
         start(route -> guard(CatchAll.DEAD_LETTERS, route, block -> block.to(work)));
+
+        assertThat(entriesAtEnd()).containsExactly("taken", "ended well");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void soDoesTheEndOfAJavaLeaseThatNobodyExtendsOrAdoptsInTime(boolean isHandedOver) throws Exception {
+        start(
+                "file:" + inbox + "?fileName=later",
+                route -> guard(
+                        CatchAll.DEAD_LETTERS,
+                        route,
+                        work -> work.process(file -> {
+                            Redlock redlock = member.service.redlock();
+                            try (Lease lease = redlock.acquire(
+                                            redlock.request("a").ttl(Duration.ofSeconds(1)))
+                                    .orElseThrow()) {
+                                if (isHandedOver) {
+                                    String handover = lease.handover(Duration.ofSeconds(1));
+                                    redis.get(0).command("DEL", "redlock:a");
+                                    redlock.adopt(handover).close();
+                                }
+                                await().until(() -> !lease.isValid());
+                                lease.extend(Duration.ofSeconds(1));
+                            }
+                        })));
+        member.context.getRegistry().bind("engine", member.service.redlock());
+        Files.createFile(inbox.resolve("later"));
 
         assertThat(entriesAtEnd()).containsExactly("taken", "ended well");
     }

@@ -7,11 +7,9 @@ import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.internal.camel.RouteStopState;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LockTakenException;
-import io.camelredlock.core.Loss.Reason;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.TakeoverPendingException;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
@@ -22,13 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises the failures for which an item is not to blame: a lost lease or term, an absent Redis, and a lock that is
- * still busy at the default timeout. A timeout that the user has chosen, {@code maxHold} and a refused hand-over are
- * not among them, because they would recur at each delivery.
+ * still busy at the default timeout. A timeout that the user has chosen, {@code maxHold}, the ttl of a lease that
+ * nobody extends and a refused hand-over are not among them, because they would recur at each delivery.
  */
 public final class OurFailures {
-
-    /** The losses that the work itself causes. */
-    private static final Set<Reason> CAUSED_BY_WORK = Set.of(Reason.HELD_TOO_LONG, Reason.RELEASED, Reason.HANDED_OVER);
 
     private OurFailures() {}
 
@@ -57,7 +52,7 @@ public final class OurFailures {
 
     private static boolean isOurs(Throwable failure) {
         if (failure instanceof LeaseLostException lost) {
-            return !CAUSED_BY_WORK.contains(lost.loss().reason());
+            return !lost.loss().wouldRecur();
         }
         if (failure instanceof LockTakenException taken) {
             return taken.isOfDefaultTimeout();

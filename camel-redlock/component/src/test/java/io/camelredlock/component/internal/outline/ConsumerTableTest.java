@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.catalog.CamelCatalog;
 import org.apache.camel.catalog.DefaultCamelCatalog;
+import org.apache.camel.component.jpa.PreConsumed;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.tooling.model.ComponentModel;
 import org.apache.camel.util.StringHelper;
@@ -56,8 +57,16 @@ class ConsumerTableTest {
             file:a?readLockRemoveOnRollback=false | CAN_WAIT REDELIVERS ||
             file:a?preMove=b | CAN_WAIT REDELIVERS PARKS_FILES ||
             file:a?moveFailed=b | CAN_WAIT REDELIVERS PARKS_FILES ||
-            sql:a?onConsumeFailed=b | CAN_WAIT REDELIVERS PARKS_ROWS ||
-            sql:a?onConsumeFailed=b&transacted=true | CAN_WAIT REDELIVERS ||
+            file:a?doneFileName=b | CAN_WAIT REDELIVERS PARKS_FILES ||
+            file:a?processStrategy=b | CAN_WAIT REDELIVERS IN_DOUBT ||
+            sql:a?query=select a from b&onConsumeFailed=b | CAN_WAIT REDELIVERS PARKS_ROWS ||
+            sql:a?query=call a()&onConsumeFailed=b | CAN_WAIT REDELIVERS IN_DOUBT ||
+            sql:a?query=delete from a returning b&onConsumeFailed=b | CAN_WAIT IN_DOUBT ||
+            sql:a?query=select a from b&onConsume=b&onConsumeBatchComplete=c | CAN_WAIT REDELIVERS IN_DOUBT ||
+            jpa:a?nativeQuery=select a from b | CAN_WAIT REDELIVERS ||
+            jpa:a?nativeQuery=delete from a returning b | CAN_WAIT REDELIVERS IN_DOUBT ||
+            jpa:a?preDeleteHandler=b | CAN_WAIT REDELIVERS IN_DOUBT ||
+            sql:a?query=select a from b&onConsumeFailed=b&transacted=true | CAN_WAIT REDELIVERS ||
             jpa:a | CAN_WAIT REDELIVERS ||
             mybatis:a | CAN_WAIT ||
             mybatis:a?onConsume=b | CAN_WAIT || in the last step
@@ -117,7 +126,9 @@ class ConsumerTableTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             file:a?moveFailed=b | CERTAIN
-            sql:a?onConsumeFailed=b | CERTAIN
+            sql:a?query=select a from b&onConsumeFailed=b | CERTAIN
+            sql:a?query=call a() | POSSIBLE
+            sjms:a?transacted=true&transferException=true | POSSIBLE
             jms:a?transacted=true | CERTAIN
             kafka:a?breakOnFirstError=true&groupId=b&autoCommitEnable=false | CERTAIN
             kafka:a?breakOnFirstError=true&groupId=b | POSSIBLE
@@ -148,6 +159,54 @@ class ConsumerTableTest {
         Objects.requireNonNull(ConsumerTable.ROWS.get("kafka")).accept(row);
 
         assertThat(row.profile().lossWhilePaused().isPresent()).isEqualTo(skips);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            SELECT * FROM work WHERE state IN ('new', 'update') ORDER BY id FOR UPDATE SKIP LOCKED | true
+            with open as (select id::text, last_update from work) select count(*) from open; | true
+            select * from work /* update later */ where lower(state) = 'a:b?' | true
+            UPDATE work SET state = 'claimed' RETURNING * | false
+            with taken as (delete from work returning *) select * from taken | false
+            select * from claim_rows(10) | false
+            select claim(id) from work | false
+            exec claim_rows | false
+            select * from work where id > :#${bean:cursor} | false
+            select * from work where created > current_timestamp - 1 | false
+            classpath:missing.sql | false
+            """)
+    void onlyAPlainSelectIsSureToFindItsRowAgain(String query, boolean isPlain) {
+        assertThat(SqlStatements.isPlainSelect(query)).isEqualTo(isPlain);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            state='new' | state = 'new' | true
+            tries = tries + 1, state = 'again' | w.state in ('new', 'again') | true
+            owner = null | owner is null | true
+            busy = false | not busy | true
+            state = 'bad' where id = 1 and state = 'new' | state = 'new' | false
+            """)
+    void aStatementResetsARowIfItSetsWhatTheQueryAsksFor(String set, String where, boolean resets) {
+        assertThat(SqlStatements.resets("update w set " + set, "select * from w where " + where))
+                .isEqualTo(resets);
+    }
+
+    @Test
+    void anEntityThatChangesItselfBeforeItsExchangeIsInDoubt() throws Exception {
+        try (CamelContext context = new DefaultCamelContext()) {
+            context.start();
+
+            assertThat(Stream.of(Claimed.class, Object.class)
+                            .map(entity -> ConsumerTable.profileOf(context.getEndpoint("jpa:" + entity.getName())))
+                            .map(ConsumerProfile::redelivery))
+                    .containsExactly(Redelivery.POSSIBLE, Redelivery.CERTAIN);
+        }
+    }
+
+    interface Claimed {
+        @PreConsumed
+        void claim();
     }
 
     @Test

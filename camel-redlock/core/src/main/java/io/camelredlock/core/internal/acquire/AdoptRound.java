@@ -161,11 +161,11 @@ final class AdoptRound implements Round.Handler {
 
     private Loss loss(boolean hadRival) {
         if (isRefusedAs(Answer.FORCED)) {
-            return LossReasons.of(Loss.Reason.FORCE_RELEASED, "before it was adopted");
+            return LossReasons.recurring(Loss.Reason.FORCE_RELEASED, "before it was adopted");
         }
         return hadRival || isRefusedAs(Answer.OTHER)
-                ? LossReasons.of(Loss.Reason.TAKEN_OVER, "somebody has adopted it already, or acquired it since")
-                : LossReasons.of(
+                ? LossReasons.recurring(Loss.Reason.TAKEN_OVER, "somebody has adopted it already, or acquired it since")
+                : LossReasons.recurring(
                         Loss.Reason.EXPIRED,
                         "it was not adopted within the time it was handed over for,"
                                 + " or Redis has lost it in a fail-over or restart");
