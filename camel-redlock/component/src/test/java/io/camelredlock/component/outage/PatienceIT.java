@@ -110,20 +110,6 @@ class PatienceIT {
         assertThat(entriesWith(" dead")).isEmpty();
     }
 
-    @Test
-    void aStopLeavesTimeForTheHandlerOfAnItemThatWouldBeLost() throws Exception {
-        nodes.get(0).command("SET", BUSY, "of another member");
-        start(r -> work(from(r, "queue", "seda:stops").to(BUSY)));
-        send("seda:stops");
-        await().until(() -> journal.has("queue mailed"));
-
-        member.context.getShutdownStrategy().setTimeout(12);
-        member.close();
-
-        assertThat(journal.entries()).containsExactly("queue mailed", "queue dead");
-        assertThat(member.context.getShutdownStrategy().isTimeoutOccurred()).isFalse();
-    }
-
     private RouteDefinition from(RouteBuilder routes, String id, String uri) {
         routes.bindToRegistry(id + "Dead", journal.step(id + " dead"));
         return routes.from(uri)

@@ -4,11 +4,13 @@ package io.camelredlock.component.internal.camel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
 import org.apache.camel.StatefulService;
 import org.apache.camel.spi.ShutdownPrepared;
+import org.apache.camel.util.StopWatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,8 @@ public enum RouteStopState {
         Listener known = serviceOf(route, Listener.class);
         if (known != null) {
             known.isStopAsked = false;
-            known.dueSinceNanos = null;
+            known.isSuspending = false;
+            known.stop = null;
             known.untilResumed = RUNNING;
         } else {
             // Camel prepares the services in their order, and those behind the consumer may block.
@@ -70,17 +73,19 @@ public enum RouteStopState {
         Listener listener = serviceOf(route, Listener.class);
         if (listener != null) {
             listener.isInFinalDrain = isFinal;
-            listener.dueSinceNanos = isDue(route) ? listener.dueSinceNanos : null;
+            listener.updateStop();
         }
     }
 
     /**
-     * Returns how long ago a caller of this method first saw that a stop {@linkplain #isDue is due}, or that a
-     * {@linkplain #setFinalDrain final drain} runs. Otherwise it returns zero.
+     * Returns for how long Camel or a {@linkplain #setFinalDrain final drain} has been waiting for the exchanges of the
+     * route, which it will cut off at the shutdown time-out. Empty unless a stop {@linkplain #isDue is due}, or a
+     * suspension or such a drain runs.
      */
-    public static Duration timeInStop(Route route, long nowNanos) {
-        Listener listener = serviceOf(route, Listener.class);
-        return listener == null ? Duration.ZERO : listener.timeInStop(nowNanos);
+    public static Optional<Duration> timeInStop(Route route) {
+        return Optional.ofNullable(serviceOf(route, Listener.class))
+                .map(Listener::runningWatch)
+                .map(watch -> Duration.ofMillis(watch.taken()));
     }
 
     /** Whether Camel or a route policy stops the consumer or has stopped it. */
@@ -115,7 +120,11 @@ public enum RouteStopState {
         private final Route route;
         private volatile boolean isStopAsked;
         private volatile boolean isInFinalDrain;
-        private volatile @Nullable Long dueSinceNanos;
+        private volatile @Nullable StopWatch stop;
+        private volatile @Nullable StopWatch suspension;
+
+        /** Whether a suspension waits while the consumer still runs, as that of {@code seda:} does. */
+        private volatile boolean isSuspending;
 
         /**
          * The state that a suspension or a forced stop has put the route in. Camel tells no service that it resumes a
@@ -131,17 +140,25 @@ public enum RouteStopState {
         public void prepareShutdown(boolean suspendOnly, boolean forced) {
             if (forced) {
                 untilResumed = STOPPING; // Camel also forces a suspension that has timed out
+                isSuspending = false;
             } else if (suspendOnly && route.supportsSuspension()) {
+                suspension = new StopWatch();
                 untilResumed = SUSPENDED;
+                isSuspending = consumes(route); // Camel calls again once it has suspended the consumer
             } else {
                 isStopAsked = true;
+                updateStop();
             }
         }
 
-        Duration timeInStop(long now) {
-            Long since = isInFinalDrain || isDue(route) ? Objects.requireNonNullElse(dueSinceNanos, now) : null;
-            dueSinceNanos = since;
-            return since == null ? Duration.ZERO : Duration.ofNanos(now - since);
+        synchronized void updateStop() {
+            stop = isInFinalDrain || isDue(route) ? Objects.requireNonNullElseGet(stop, StopWatch::new) : null;
+        }
+
+        @Nullable
+        StopWatch runningWatch() {
+            updateStop();
+            return stop == null && (isSuspending || state() == SUSPENDED) ? suspension : stop;
         }
 
         RouteStopState state() {
