@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.camel;
 
+import io.camelredlock.core.Ticker;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
 import org.apache.camel.StatefulService;
 import org.apache.camel.spi.ShutdownPrepared;
-import org.apache.camel.util.StopWatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,18 +35,20 @@ public enum RouteStopState {
     /**
      * Adds a service to the route that notices its stop. Call this before each start of the consumer, which Camel also
      * starts again if it aborts a stop.
+     *
+     * @param clock gives null until an exchange of the route has needed a clock
      */
-    public static void watch(Route route) {
+    public static void watch(Route route, Supplier<@Nullable Ticker> clock) {
         Listener known = serviceOf(route, Listener.class);
         if (known != null) {
             known.isStopAsked = false;
             known.isSuspending = false;
-            known.stop = null;
+            known.stopNanos = null;
             known.untilResumed = RUNNING;
         } else {
             // Camel prepares the services in their order, and those behind the consumer may block.
             List<Service> services = route.getServices();
-            services.add(Math.max(0, services.indexOf(route.getConsumer())), new Listener(route));
+            services.add(Math.max(0, services.indexOf(route.getConsumer())), new Listener(route, clock));
         }
     }
 
@@ -73,7 +75,7 @@ public enum RouteStopState {
         Listener listener = serviceOf(route, Listener.class);
         if (listener != null) {
             listener.isInFinalDrain = isFinal;
-            listener.updateStop();
+            listener.updateStop(listener.now());
         }
     }
 
@@ -82,10 +84,10 @@ public enum RouteStopState {
      * route, which it will cut off at the shutdown time-out. Empty unless a stop {@linkplain #isDue is due}, or a
      * suspension or such a drain runs.
      */
-    public static Optional<Duration> timeInStop(Route route) {
+    public static Optional<Duration> timeInStop(Route route, long nowNanos) {
         return Optional.ofNullable(serviceOf(route, Listener.class))
-                .map(Listener::runningWatch)
-                .map(watch -> Duration.ofMillis(watch.taken()));
+                .map(listener -> listener.waitsSince(nowNanos))
+                .map(since -> Duration.ofNanos(nowNanos - since));
     }
 
     /** Whether Camel or a route policy stops the consumer or has stopped it. */
@@ -118,10 +120,14 @@ public enum RouteStopState {
     private static final class Listener implements Service, ShutdownPrepared {
 
         private final Route route;
+        private final Supplier<@Nullable Ticker> clock;
         private volatile boolean isStopAsked;
         private volatile boolean isInFinalDrain;
-        private volatile @Nullable StopWatch stop;
-        private volatile @Nullable StopWatch suspension;
+
+        /** When the stop or the suspension began. Without a clock at that time, it is when a waiter first saw it. */
+        private volatile @Nullable Long stopNanos;
+
+        private volatile @Nullable Long suspensionNanos;
 
         /** Whether a suspension waits while the consumer still runs, as that of {@code seda:} does. */
         private volatile boolean isSuspending;
@@ -132,7 +138,8 @@ public enum RouteStopState {
          */
         private volatile RouteStopState untilResumed = RUNNING;
 
-        Listener(Route route) {
+        Listener(Route route, Supplier<@Nullable Ticker> clock) {
+            this.clock = clock;
             this.route = route;
         }
 
@@ -142,23 +149,39 @@ public enum RouteStopState {
                 untilResumed = STOPPING; // Camel also forces a suspension that has timed out
                 isSuspending = false;
             } else if (suspendOnly && route.supportsSuspension()) {
-                suspension = new StopWatch();
+                suspensionNanos = now();
                 untilResumed = SUSPENDED;
                 isSuspending = consumes(route); // Camel calls again once it has suspended the consumer
             } else {
                 isStopAsked = true;
-                updateStop();
+                updateStop(now());
             }
         }
 
-        synchronized void updateStop() {
-            stop = isInFinalDrain || isDue(route) ? Objects.requireNonNullElseGet(stop, StopWatch::new) : null;
+        @Nullable
+        Long now() {
+            Ticker known = clock.get();
+            return known == null ? null : known.nanosNotAhead();
+        }
+
+        void updateStop(@Nullable Long now) {
+            if (!isInFinalDrain && !isDue(route)) {
+                stopNanos = null;
+            } else if (stopNanos == null) {
+                stopNanos = now;
+            }
         }
 
         @Nullable
-        StopWatch runningWatch() {
-            updateStop();
-            return stop == null && (isSuspending || state() == SUSPENDED) ? suspension : stop;
+        Long waitsSince(long now) {
+            updateStop(now);
+            if (stopNanos != null || !(isSuspending || state() == SUSPENDED)) {
+                return stopNanos;
+            }
+            if (suspensionNanos == null) {
+                suspensionNanos = now;
+            }
+            return suspensionNanos;
         }
 
         RouteStopState state() {
