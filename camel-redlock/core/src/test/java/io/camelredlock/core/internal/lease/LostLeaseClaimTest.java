@@ -3,6 +3,7 @@ package io.camelredlock.core.internal.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Call;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
@@ -19,6 +20,7 @@ import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -103,6 +105,25 @@ final class LostLeaseClaimTest {
                             end -> assertThat(end).contains("stock", "ended"));
             assertThat(log.lines()).filteredOn(line -> line.contains("WARN")).hasSize(1);
         }
+    }
+
+    @Test
+    void aClaimKeepsOnePlaceInTheQueueOfABusyNodeUntilItEnds() {
+        Lease lease = work(request(worker));
+        lose(lease);
+        List<Call> backlog = new ArrayList<>();
+        member.link(0).queueIn(backlog);
+
+        cluster.pass(MINUTE);
+
+        assertThat(backlog)
+                .filteredOn(call -> call.command().verb() == Verb.CLAIM)
+                .singleElement()
+                .matches(Call::isQueued);
+        lease.abandon();
+        assertThat(backlog)
+                .filteredOn(call -> call.command().verb() == Verb.CLAIM)
+                .noneMatch(Call::isQueued);
     }
 
     @Test
