@@ -186,7 +186,7 @@ final class SenderMakesWayIT extends SendingRoutes {
         Once.Claim taken = new Once(engine(), "orders").begin(name).orElseThrow();
 
         CompletableFuture<?> sender = CompletableFuture.runAsync(() -> call(START));
-        until(() -> engine().waiters() > 0);
+        until(() -> engine().waiters() > 0 && !sent.isEmpty());
         await().during(Duration.ofMillis(1_200)).until(sent.get(0)::isValid);
         taken.close();
 
