@@ -63,9 +63,10 @@ final class StopAmidWaitIT extends LeavingLeader {
         assertEndsInTime(stop, "done", 1);
     }
 
+    @Tag("lengthy")
     @Test
     void anItemReachesItsHandlerIfAnOutageOutlastsTheStop() throws Exception {
-        startBehindBusyLock(10, r -> work(withDeadLetters(r, "seda:in")));
+        startBehindBusyLock(20, r -> work(withDeadLetters(r, "seda:in")));
         nodes.get(0).freeze();
         send("seda:in", 1);
 
@@ -221,7 +222,7 @@ final class StopAmidWaitIT extends LeavingLeader {
 
     private void send(String uri, int items) {
         IntStream.range(0, items)
-                .forEach(item -> a.context.createProducerTemplate().sendBody(uri, item));
+                .forEach(item -> a.context.createProducerTemplate().sendBody(uri, "item " + item));
         await().until(() -> running() > 0);
     }
 
