@@ -14,9 +14,14 @@ import io.camelredlock.core.Loss;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
@@ -40,10 +45,45 @@ import org.springframework.transaction.support.TransactionTemplate;
 final class IdleLimitIT extends OneLockContext {
 
     private static final long LIMIT_MILLIS = 4_000;
-    private static final List<String> WORKING =
-            List.of("step", "permit", "policy", "key", "queued", "sender", "redelivered", "manual-at-work", "kept");
-    private static final List<String> ENDING =
-            List.of("waiting", "discarded", "discarded-key", "resequenced", "manual", "late-copy", "chosen");
+    private static final List<String> WORKING = List.of(
+            "step",
+            "permit",
+            "policy",
+            "key",
+            "queued",
+            "sender",
+            "redelivered",
+            "manual-at-work",
+            "kept",
+            "delayed",
+            "delayed-part",
+            "redelivered-later",
+            "two-consumers");
+    private static final List<String> ENDING = List.of(
+            "waiting",
+            "discarded",
+            "discarded-key",
+            "resequenced",
+            "manual",
+            "late-copy",
+            "chosen",
+            "pool-discards",
+            "pool-discards-part",
+            "removed-delay",
+            "removed-split",
+            "broken-handler");
+
+    private static final List<String> IN_STEP = List.of(
+            "delayed",
+            "delayed-part",
+            "redelivered-later",
+            "two-consumers",
+            "pool-discards",
+            "pool-discards-part",
+            "removed-delay",
+            "removed-split",
+            "broken-handler");
+    private static final long HOUR_MILLIS = 3_600_000;
 
     @RegisterExtension
     final CapturedLog log = new CapturedLog();
@@ -51,25 +91,36 @@ final class IdleLimitIT extends OneLockContext {
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
     private final Processor work = exchange -> workMayEnd.await();
 
+    private final ExecutorService discarding = new ThreadPoolExecutor(
+            0, 1, 0, TimeUnit.SECONDS, new SynchronousQueue<>(), new ThreadPoolExecutor.DiscardPolicy());
+
     @Test
     void aLeaseLastsAsLongAsItsWorkAndEndsWithoutAny(@TempDir Path inbox) throws Exception {
         locks.withShortTtl();
+        locks.context.getShutdownStrategy().setTimeout(1); // Some exchanges never end.
+        locks.context.getExecutorServiceManager().setShutdownAwaitTermination(100);
         Files.writeString(inbox.resolve("first.txt"), "1");
         locks.context.getRegistry().bind("keys", shortened(new RedlockIdempotentRepository("keys")));
         startRoutes(r -> {
             addWorking(r, inbox);
             addEnding(r);
+            addWaitingInStep(r);
+            addDroppedInStep(r);
         });
         begin();
+        for (String route : List.of("removed-delay", "removed-split")) {
+            await().until(() -> locks.isHeld(route));
+            noteLeases();
+            locks.context.getRouteController().stopRoute(route, 1, TimeUnit.SECONDS);
+            locks.context.removeRoute(route);
+        }
 
-        await().until(() -> {
-            locks.component().redlock().admin().leases().stream()
-                    .map(LeaseReport::lease)
-                    .forEach(lease -> leases.putIfAbsent(lease.resources().get(0), lease));
-            return ENDING.stream()
-                            .allMatch(name ->
-                                    !of(name).isEmpty() && !of(name).get(0).isValid())
-                    && log.text().split("by exchange \\S+ of route 'step'", -1).length > 2;
+        await().untilAsserted(() -> {
+            noteLeases();
+            assertThat(ENDING)
+                    .filteredOn(name -> of(name).isEmpty() || of(name).get(0).isValid())
+                    .isEmpty();
+            assertThat(log.text().split("by exchange \\S+ of route 'step'", -1)).hasSizeGreaterThan(2);
         });
 
         assertThat(WORKING)
@@ -80,6 +131,12 @@ final class IdleLimitIT extends OneLockContext {
                 .allSatisfy(name -> assertThat(of(name).get(0).loss().map(Loss::reason))
                         .as(name)
                         .contains(Loss.Reason.HELD_TOO_LONG));
+    }
+
+    private void noteLeases() {
+        locks.component().redlock().admin().leases().stream()
+                .map(LeaseReport::lease)
+                .forEach(lease -> leases.putIfAbsent(lease.resources().get(0), lease));
     }
 
     private List<Lease> of(String name) {
@@ -134,9 +191,68 @@ final class IdleLimitIT extends OneLockContext {
                 .process(work);
     }
 
+    private void addWaitingInStep(RouteBuilder r) {
+        r.from("direct:delayed").to(lock("delayed")).delay(HOUR_MILLIS).log("late");
+        r.from("direct:delayed-part")
+                .to(lock("delayed-part"))
+                .split(r.constant("1,2"))
+                .parallelProcessing()
+                .choice()
+                .when(r.body().isEqualTo("1"))
+                .to("direct:discard")
+                .otherwise()
+                .delay(HOUR_MILLIS)
+                .log("late");
+        r.from("direct:redelivered-later")
+                .errorHandler(r.defaultErrorHandler()
+                        .maximumRedeliveries(1)
+                        .redeliveryDelay(HOUR_MILLIS)
+                        .asyncDelayedRedelivery())
+                .to(lock("redelivered-later"))
+                .throwException(new IllegalStateException("not yet"));
+        r.from("direct:two-consumers").to(lock("two-consumers")).to("seda:topic?multipleConsumers=true");
+        r.from("seda:topic?multipleConsumers=true").process(work);
+        r.from("seda:topic?multipleConsumers=true").log("noted");
+    }
+
+    private void addDroppedInStep(RouteBuilder r) {
+        r.from("direct:discard").threads().executorService(discarding).log("never");
+        r.from("direct:pool-discards").to(lock("pool-discards")).to("direct:discard");
+        r.from("direct:pool-discards-part")
+                .to(lock("pool-discards-part"))
+                .split(r.constant("1,2"))
+                .to("direct:discard");
+        r.from("direct:removed-delay")
+                .routeId("removed-delay")
+                .to(lock("removed-delay"))
+                .delay(HOUR_MILLIS)
+                .log("never");
+        r.from("direct:removed-split")
+                .routeId("removed-split")
+                .to(lock("removed-split"))
+                .split(r.constant(Collections.nCopies(40, "part")))
+                .parallelProcessing()
+                .process(work);
+        r.from("direct:broken-handler")
+                .onException(Exception.class)
+                .onWhen(exchange -> {
+                    throw new NoClassDefFoundError("on purpose");
+                })
+                .handled(true)
+                .end()
+                .to(lock("broken-handler"))
+                .threads(1)
+                .throwException(new IllegalStateException("on purpose"));
+    }
+
     @SuppressWarnings("FutureReturnValueIgnored") // The leases show what has become of each exchange.
     private void begin() {
         locks.template().sendBody("seda:full?size=1&discardWhenFull=true", "fills the queue");
+        discarding.submit(() -> workMayEnd.await(1, TimeUnit.HOURS));
+        for (String route : IN_STEP) {
+            Endpoint start = locks.context.getEndpoint("direct:" + route);
+            locks.template().asyncSend(start, start.createExchange());
+        }
         locks.template().sendBody("direct:sort", "makes the next one a duplicate");
         for (String route : List.of("resequenced", "waiting", "discarded", "discarded-key", "manual", "queued")) {
             locks.template().sendBody("direct:" + route, "");

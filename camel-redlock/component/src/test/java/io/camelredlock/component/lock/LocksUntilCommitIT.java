@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.Narayana;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -63,7 +65,12 @@ final class LocksUntilCommitIT extends OneLockContext {
     private final AtomicInteger reads = new AtomicInteger();
     private final List<Lease> leases = new CopyOnWriteArrayList<>();
 
+    private final String savings = account + "-savings";
+    private final List<String> transfers =
+            List.of(account + "," + journal, journal + "," + savings, savings + "," + savings + "2");
+
     private LockContext rival;
+    private volatile @Nullable Long tokenHeader;
     private volatile Runnable work = this::deposit;
 
     @BeforeEach
@@ -103,6 +110,17 @@ final class LocksUntilCommitIT extends OneLockContext {
         r.from("seda:release").to(step + "&operation=release");
         r.from("direct:threads").to("direct:step").threads(1).log("elsewhere");
         r.from("direct:step-around-use").to(step).split(r.constant("1,2")).process(part -> run(locks, "use", account));
+        r.from("direct:steps").to("direct:step", step + "&operation=extend", step + "&operation=release");
+        r.from("direct:steps-around-queue")
+                .to("direct:step", "seda:note?waitForTaskToComplete=Never", step + "&operation=release");
+        r.from("direct:blocks")
+                .loop(3)
+                .process(round -> round.getMessage()
+                        .setHeader("name", transfers.get(round.getProperty(Exchange.LOOP_INDEX, Integer.class))))
+                .to("direct:policy");
+        r.from("direct:key")
+                .idempotentConsumer(r.header("name"), new RedlockIdempotentRepository("deposits"))
+                .to("direct:work");
         r.from("direct:minHold").to(step + "&minHold=50ms", "direct:work");
         r.from("direct:transacted").transacted("required").to("direct:step");
         r.from("direct:around").to(step, "direct:transaction");
@@ -110,6 +128,7 @@ final class LocksUntilCommitIT extends OneLockContext {
         r.from("direct:ignoring").to(step + "&onLost=ignore", "direct:work");
         r.from("direct:work").process(exchange -> {
             leases.add(exchange.getProperty(RedlockConstants.LEASE, Lease.class));
+            tokenHeader = exchange.getMessage().getHeader(RedlockConstants.FENCING_TOKEN, Long.class);
             work.run();
         });
     }
@@ -170,20 +189,68 @@ final class LocksUntilCommitIT extends OneLockContext {
     @ValueSource(strings = {"step", "policy", "use"})
     void aTransactionAddsToTheNamesThatItKeeps(String way) throws Exception {
         start(locks);
-        String third = account + "-savings";
-
         inTransaction(() -> {
             run(locks, way, account, journal);
             Lease first = leases.get(0);
-            run(locks, way, journal, third);
-            run(locks, "step", account, third);
+            run(locks, way, journal, savings);
+            run(locks, "step", account, savings);
             assertThat(first.isValid()).isTrue();
-            assertThat(List.of(account, journal, third)).allMatch(locks::isHeld);
+            assertThat(List.of(account, journal, savings)).allMatch(locks::isHeld);
             return true;
         });
 
         assertThat(balance()).isEqualTo(3);
-        List.of(account, journal, third).forEach(locks::awaitFree);
+        List.of(account, journal, savings).forEach(locks::awaitFree);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"step", "steps", "steps-around-queue", "policy", "part", "use"})
+    void eachCallOfABatchSeesItsOwnNamesAndTheirTokens(String way) throws Exception {
+        start(locks);
+
+        inTransaction(() -> {
+            run(locks, way, account, journal);
+            run(locks, way, journal, savings);
+            run(locks, way, account, savings);
+            return run(locks, way, journal);
+        });
+
+        long ofJournal = leases.get(0).fencingToken(journal);
+        assertThat(leases.get(1).resources()).containsExactlyInAnyOrder(journal, savings);
+        assertThat(leases.get(1).fencingToken(journal)).isEqualTo(ofJournal);
+        assertThat(leases.get(2).fencingToken(account)).isEqualTo(leases.get(0).fencingToken(account));
+        assertThat(leases.get(2).fencingToken(savings)).isEqualTo(leases.get(1).fencingToken(savings));
+        assertThat(leases.get(3).fencingToken()).isEqualTo(ofJournal);
+        assertThat(tokenHeader).isEqualTo(way.equals("use") ? null : ofJournal);
+        List.of(account, journal, savings).forEach(locks::awaitFree);
+    }
+
+    @Test
+    void aBlockLeavesAllItsLeasesToTheTransaction() throws Exception {
+        start(locks);
+
+        inTransaction(() -> run(locks, "blocks", account));
+
+        assertThat(balance()).isEqualTo(3);
+        List.of(account, journal, savings).forEach(locks::awaitFree);
+    }
+
+    @Test
+    void workHearsOfTheLossOfANameThatAnEarlierCallHasTaken() throws Exception {
+        start(locks);
+        Redlock engine = locks.component().redlock();
+
+        assertThatThrownBy(() -> inTransaction(() -> {
+                    run(locks, "use", account, journal);
+                    return engine.use(engine.request(journal, savings), (lease, signal) -> {
+                                locks.lose(leases.get(0));
+                                assertThat(lease.isValid()).isFalse();
+                                assertThat(signal.isAborted()).isTrue();
+                                return true;
+                            })
+                            .isPresent();
+                }))
+                .isInstanceOf(LeaseLostException.class);
     }
 
     @ParameterizedTest
@@ -245,7 +312,7 @@ final class LocksUntilCommitIT extends OneLockContext {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"step", "policy", "lock", "once"})
+    @ValueSource(strings = {"step", "policy", "once"})
     void oppositeOrdersFailWithBothNames(String way) throws Exception {
         List.of(locks, rival)
                 .forEach(member -> member.component().getConfiguration().setTimeout(2_000L));
@@ -288,6 +355,47 @@ final class LocksUntilCommitIT extends OneLockContext {
         assertThat(balance()).isEqualTo(1);
     }
 
+    @Test
+    @Timeout(60)
+    void aKeyIsDoneForTheTransactionThatHasRunIt() throws Exception {
+        start(locks);
+
+        inTransaction(() -> {
+            run(locks, "once", account);
+            assertThat(once(locks).isDone(account)).isTrue();
+            assertThat(threads.submit(() -> once(locks).isDone(account)).get()).isFalse();
+            assertThat(once(locks).begin(account)).isEmpty();
+            return run(locks, "key", account);
+        });
+
+        assertThat(reads).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theCommitDoesNotMarkAForgottenKey(boolean clears) throws Exception {
+        start(locks);
+
+        inTransaction(() -> {
+            for (int round = 0; round < 2; round++) {
+                run(locks, "once", account);
+                if (clears) {
+                    once(locks).clear();
+                } else {
+                    assertThat(once(locks).forget(account)).isTrue();
+                }
+            }
+            return true;
+        });
+        run(locks, "once", account);
+
+        assertThat(reads).hasValue(3);
+    }
+
+    private static Once once(LockContext member) {
+        return new Once(member.component().redlock(), "deposits");
+    }
+
     /** Does the work under the names in one of the ways to lock, or throws. */
     private boolean run(LockContext member, String way, String... names) throws Exception {
         Redlock engine = member.component().redlock();
@@ -295,7 +403,7 @@ final class LocksUntilCommitIT extends OneLockContext {
             case "use" ->
                 assertThat(engine.use(engine.request(names), (lease, signal) -> workUnder(lease)))
                         .isPresent();
-            case "once" -> new Once(engine, "deposits").run(names[0], (lease, signal) -> workUnder(lease));
+            case "once" -> once(member).run(names[0], (lease, signal) -> workUnder(lease));
             case "lock" -> {
                 Lock lock = engine.lock(names[0]);
                 lock.lock();

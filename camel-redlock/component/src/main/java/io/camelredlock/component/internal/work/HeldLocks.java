@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.apache.camel.Exchange;
 
 /**
@@ -46,6 +47,22 @@ public final class HeldLocks {
             StepInProgress.ifPart(
                     exchange,
                     (step, split) -> ExchangeLocks.seenBy(exchange).forEach(level -> level.parts.add(step, split)));
+        }
+    }
+
+    /** Counts the present step of the exchange among the {@link OpenSteps} of the locks around it. */
+    public static void noteStep(Exchange exchange, BooleanSupplier mayDropExchange) {
+        List<ExchangeLocks> levels = ExchangeLocks.seenBy(exchange);
+        StepInProgress step = levels.isEmpty() ? null : StepInProgress.of(exchange);
+        for (int i = 0; step != null && i < levels.size(); i++) {
+            levels.get(i).steps.begin(step, mayDropExchange);
+            levels.get(i).carrier.noteCopy(exchange);
+        }
+    }
+
+    public static void noteEndOfStep(Exchange exchange, List<ExchangeLocks> levels) {
+        for (int i = 0; i < levels.size(); i++) {
+            levels.get(i).steps.end(exchange);
         }
     }
 

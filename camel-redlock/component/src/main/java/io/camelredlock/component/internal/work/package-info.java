@@ -36,7 +36,7 @@
  * KeptLocks} or to the last {@code SenderShare}. Two releases bypass that rule: that of a manual lock whose last entry
  * ends with its route or exchange, and that of a lock whose shares outlast a chosen {@code maxHold}. {@code
  * ReleaseThrottle} paces the releases of a large batch. {@code HeldLocks} finds the locks that stay held while an
- * exchange waits.
+ * exchange waits, and {@code OpenSteps} notices an exchange that Camel has dropped.
  *
  * <p>After an outage, a lost lock keeps others out until the same release: see {@code LockClaim}, {@code RunningParts}
  * and {@code Heir}.

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -18,23 +19,37 @@ import java.util.function.Consumer;
  */
 public record AcquireResultDelivery(AcquisitionStarter registry, UserCallbacks callbacks, Duration nodeTimeout) {
 
+    private static final Duration NEXT_LOOK = Duration.ofSeconds(1);
+
     /** Waits for the result and ignores interrupts. Use it only for a request that does not wait for the lock. */
     public Optional<Lease> uninterruptibly(LeaseRequest request) {
         return Waiting.on(registry.acquire(request).result()).map(lease -> lease);
     }
 
-    /** Waits for an acquisition that the {@link #registry} has begun. */
-    public Optional<Lease> interruptibly(AcquireLoop acquisition, Consumer<String> refusedBy)
+    /** Waits for an acquisition that the {@link #registry} has begun. It asks {@code givesUp} once a second. */
+    public Optional<Lease> interruptibly(AcquireLoop acquisition, Consumer<String> refusedBy, BooleanSupplier givesUp)
             throws InterruptedException {
         try {
+            while (!Waiting.interruptiblyAtMost(NEXT_LOOK, acquisition.result())) {
+                if (givesUp.getAsBoolean() && !acquisition.result().isDone()) {
+                    abort(acquisition);
+                    return Optional.empty();
+                }
+            }
             return explained(Waiting.interruptiblyOn(acquisition.result()), acquisition, refusedBy);
         } catch (InterruptedException interrupted) {
-            acquisition.abort();
-            // Wait for the cancelled acquisition to end. An attempt under way may still take the keys, and would turn
-            // away whoever tries next. It has at most four rounds.
-            Waiting.atMost(nodeTimeout.multipliedBy(4), acquisition.idle());
+            abort(acquisition);
             throw interrupted;
         }
+    }
+
+    /**
+     * Waits for the cancelled acquisition to end. An attempt under way may still take the keys, and would turn away
+     * whoever tries next. It has at most four rounds.
+     */
+    private void abort(AcquireLoop acquisition) {
+        acquisition.abort();
+        Waiting.atMost(nodeTimeout.multipliedBy(4), acquisition.idle());
     }
 
     private static Optional<Lease> explained(
