@@ -121,8 +121,8 @@ final class CallProbe {
     }
 
     /**
-     * Keeps the scheduler's thread. Its next task is the latest tick that fell due during the hold, which would take the
-     * place of a repeat.
+     * Keeps the scheduler's thread. Its next task is the latest tick that fell due during the hold, which would take
+     * the place of a repeat.
      */
     private void letOtherMemberRepeat() {
         long start = System.nanoTime();
