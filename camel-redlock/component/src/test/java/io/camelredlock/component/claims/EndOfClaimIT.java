@@ -77,7 +77,8 @@ final class EndOfClaimIT {
 
     @Test
     void aChosenMaxHoldEndsItAndTheDefaultOnlyWithoutWork() throws Exception {
-        List<String> ending = List.of("chosen", "dropped", "manual");
+        Rivals.Gate holderMayEnd = new Rivals.Gate();
+        List<String> ending = List.of("chosen", "dropped", "manual", "timed-out");
         members.start(r -> {
             r.from("direct:chosen").to(LOCK + "&maxHold=12s").process(members.work());
             r.from("direct:working").to(withShortDefault(r)).process(members.work());
@@ -85,6 +86,17 @@ final class EndOfClaimIT {
                     .to(withShortDefault(r))
                     .process(members.note("begins"))
                     .to("seda:unread");
+            r.from("direct:timed-out")
+                    .to(LOCK)
+                    .multicast()
+                    .parallelProcessing()
+                    .timeout(500)
+                    .to("direct:hanging-parts")
+                    .end()
+                    .process(members.note("begins"))
+                    .process(exchange -> holderMayEnd.pass());
+            r.from("direct:hanging-parts").multicast().to("direct:hangs");
+            r.from("direct:hangs").process(exchange -> members.workMayEnd.pass());
             r.from("direct:manual").to(LOCK + "&scope=manual").process(members.note("begins"));
         });
         members.begin(List.of("working"));
@@ -93,6 +105,7 @@ final class EndOfClaimIT {
         ending.forEach(name -> members.send(members.b, "direct:enter", name, "rival"));
 
         members.restartRedis();
+        holderMayEnd.open();
 
         ending.forEach(
                 name -> await().alias(name).until(() -> members.journal(name).has("rival")));

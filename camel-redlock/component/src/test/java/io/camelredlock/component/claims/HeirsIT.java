@@ -4,20 +4,27 @@ package io.camelredlock.component.claims;
 import static io.camelredlock.component.claims.Rivals.LOCK;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.camel.AggregationStrategy;
 import org.apache.camel.ErrorHandlerFactory;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.support.SynchronizationAdapter;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +62,17 @@ final class HeirsIT {
             "permit",
             "kept",
             "kept-java",
+            "failover",
+            "failover-permit",
+            "queue-request",
+            "pool-request",
+            "synchronization",
+            "prepare",
+            "strategy",
+            "handover",
             "default-timeout");
+
+    private static final List<String> PERMITS = List.of("permit", "failover-permit");
 
     /** These ask when their claim ends anyway, so a rival may come first. */
     private static final List<String> RETURNING = List.of("completion", "policy-redelivery", "jms", "sender");
@@ -85,13 +102,16 @@ final class HeirsIT {
             addLaterHandlers(r);
             addCallers(r);
             addPermits(r);
+            addUntiedRetries(r);
+            addCodeBetweenSteps(r);
             addReturning(r);
         });
         members.begin(HEIRS);
         members.begin(RETURNING);
-        members.send(members.a, "direct:other-permit", "permit", "nobody");
-        await().until(() -> members.journal("other permit").has("begins"));
-        Map<String, String> ownSteps = Map.of("default-timeout", "direct:patient", "permit", "direct:permitted");
+        PERMITS.forEach(name -> members.send(members.a, "direct:other-permit", name, "nobody"));
+        await().until(() -> members.journal("other permit").count("begins") == PERMITS.size());
+        Map<String, String> ownSteps = new HashMap<>(Map.of("default-timeout", "direct:patient"));
+        PERMITS.forEach(name -> ownSteps.put(name, "direct:permitted"));
         HEIRS.forEach(name -> members.compete(ownSteps.getOrDefault(name, "direct:enter"), name));
         RETURNING.forEach(name -> members.compete("direct:enter", name));
 
@@ -233,6 +253,66 @@ final class HeirsIT {
         });
     }
 
+    private void addUntiedRetries(RouteBuilder r) {
+        r.from("direct:failover").loadBalance().failover().to("direct:locked", "direct:enter");
+        r.from("direct:failover-permit")
+                .loadBalance()
+                .failover(1, false, true)
+                .to("direct:permitted", "direct:permitted");
+        r.from("direct:queue-request")
+                .onException(LeaseLostException.class)
+                .handled(true)
+                .process(exchange -> members.a.template().requestBodyAndHeaders("seda:enter", "", retry(exchange)))
+                .end()
+                .to("direct:locked");
+        r.from("seda:enter").to("direct:enter");
+        r.from("direct:pool-request")
+                .doTry()
+                .to("direct:locked")
+                .doCatch(LeaseLostException.class)
+                .to("direct:ask-pool");
+        r.from("direct:ask-pool")
+                .process(exchange -> members.a
+                        .template()
+                        .asyncRequestBodyAndHeaders("direct:enter", "", retry(exchange))
+                        .get());
+        r.from("direct:handover")
+                .doTry()
+                .to("direct:locked")
+                .doCatch(LeaseLostException.class)
+                .to(LOCK)
+                .to("redlock:handover?operation=handover")
+                .process(exchange -> members.a
+                        .template()
+                        .asyncRequestBodyAndHeaders(
+                                "direct:adopt", "", exchange.getMessage().getHeaders())
+                        .get());
+        r.from("direct:adopt")
+                .to("redlock:handover?operation=adoptOrAcquire")
+                .filter(r.header(RedlockConstants.ADOPTED))
+                .process(members.work());
+    }
+
+    private void addCodeBetweenSteps(RouteBuilder r) {
+        r.from("direct:synchronization")
+                .to(LOCK)
+                .process(exchange -> exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+                    @Override
+                    public void onFailure(Exchange failed) {
+                        sendAnew("direct:enter", failed);
+                    }
+                }))
+                .to("direct:work");
+        r.from("direct:prepare")
+                .errorHandler(r.deadLetterChannel("log:dead").onPrepareFailure(use("retry")))
+                .to("direct:locked");
+        AggregationStrategy locking = (earlier, part) -> {
+            assertThatCode(() -> use("retry").process(part)).doesNotThrowAnyException();
+            return part;
+        };
+        r.from("direct:strategy").to(LOCK).split(r.constant("one"), locking).process(members.work());
+    }
+
     private void addReturning(RouteBuilder r) {
         r.from("direct:completion").onCompletion().to("direct:enter").end().to("direct:locked");
         r.from("direct:policy-redelivery")
@@ -257,7 +337,11 @@ final class HeirsIT {
     }
 
     private void sendAnew(String uri, Exchange exchange) {
-        members.a.template().sendBodyAndHeaders(uri, "", Map.of("name", name(exchange), "who", "retry"));
+        members.a.template().sendBodyAndHeaders(uri, "", retry(exchange));
+    }
+
+    private static Map<String, Object> retry(Exchange exchange) {
+        return Map.of("name", name(exchange), "who", "retry");
     }
 
     private Processor use(String entry) {
@@ -291,12 +375,23 @@ final class HeirsIT {
 
     @Test
     void anHeirWaitsForTheOtherWorkUnderItsLostLock() throws Exception {
-        List<String> names =
-                List.of("sibling", "parent", "stranger", "call", "receiver", "sender", "tap", "key", "sent-key");
+        List<String> names = List.of(
+                "sibling",
+                "parent",
+                "stranger",
+                "call",
+                "receiver",
+                "sender",
+                "tap",
+                "key",
+                "sent-key",
+                "handler",
+                "shared");
         members.start(r -> {
             addShared(r);
             addFailingParts(r);
             addParallelWork(r);
+            addUntiedWaiters(r);
             addKeys(r);
         });
         members.begin(names);
@@ -377,6 +472,32 @@ final class HeirsIT {
         r.from("direct:tap").to(LOCK).wireTap("direct:retries").to("direct:work");
     }
 
+    private void addUntiedWaiters(RouteBuilder r) {
+        r.from("direct:handler")
+                .to(LOCK)
+                .doTry()
+                .to("direct:parts")
+                .doCatch(Exception.class)
+                .process(exchange ->
+                        members.a.template().requestBodyAndHeaders("seda:enter?timeout=0", "", retry(exchange)));
+        r.from("seda:enter").to("direct:enter");
+        r.from("direct:shared")
+                .multicast()
+                .parallelProcessing()
+                .shareUnitOfWork()
+                .to("direct:first", "direct:second");
+        r.from("direct:first")
+                .doTry()
+                .to("direct:locked")
+                .doCatch(LeaseLostException.class)
+                .log("caught");
+        r.from("direct:second")
+                .process(exchange ->
+                        await().until(() -> members.journal("shared").has("begins")))
+                .process(exchange -> members.journal("parts").write("waits"))
+                .to("direct:enter");
+    }
+
     private void addKeys(RouteBuilder r) {
         r.from("direct:key")
                 .doTry()
@@ -402,36 +523,55 @@ final class HeirsIT {
 
     @Test
     void whileTheLossIsHandledOnlyAnItemThatHasComeAgainPasses() throws Exception {
+        Semaphore handlerWorks = new Semaphore(0);
         members.start(r -> {
             addShared(r);
-            r.from("direct:handle").process(members.note("caught")).process(exchange -> handlerMayEnd.pass());
-            r.from("direct:order")
-                    .doTry()
-                    .to("direct:locked")
-                    .doCatch(Exception.class)
-                    .to("direct:handle");
-            r.from("direct:item")
-                    .idempotentConsumer(r.header("name"))
-                    .idempotentRepository("keys")
-                    .doTry()
-                    .to("direct:work")
-                    .doCatch(Exception.class)
-                    .to("direct:handle");
+            addSlowHandlers(r, handlerWorks);
         });
-        members.begin(List.of("order", "item"));
+        members.begin(List.of("order", "item", "gone-on"));
         members.restartRedis();
         members.workMayEnd.open();
         await().until(() -> members.journal("order").has("caught")
+                && members.journal("gone-on").has("caught")
                 && members.journal("item").has("caught"));
 
         members.send(members.a, "direct:enter", "order", "rival");
+        members.send(members.a, "direct:enter", "gone-on", "rival");
         members.send(members.a, "direct:item", "item", "again");
 
         await().until(() -> members.journal("item").has("again"));
         members.outlastTakeoverWait();
         assertThat(members.journal("order").entries()).containsExactly("begins", "ends", "caught");
+        assertThat(members.journal("gone-on").entries()).containsExactly("begins", "ends", "caught");
+        handlerWorks.release(3);
         handlerMayEnd.open();
         await().until(() -> members.journal("order").has("rival"));
         members.awaitNothingHeld();
+    }
+
+    private void addSlowHandlers(RouteBuilder r, Semaphore handlerWorks) {
+        r.from("direct:handle")
+                .process(members.note("caught"))
+                .process(exchange -> handlerWorks.tryAcquire(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+        r.from("direct:gone-on")
+                .doTry()
+                .to("direct:locked")
+                .doCatch(Exception.class)
+                .log("caught")
+                .end()
+                .process(members.note("caught"))
+                .process(exchange -> handlerMayEnd.pass());
+        r.from("direct:order")
+                .doTry()
+                .to("direct:locked")
+                .doCatch(Exception.class)
+                .to("direct:handle");
+        r.from("direct:item")
+                .idempotentConsumer(r.header("name"))
+                .idempotentRepository("keys")
+                .doTry()
+                .to("direct:work")
+                .doCatch(Exception.class)
+                .to("direct:handle");
     }
 }

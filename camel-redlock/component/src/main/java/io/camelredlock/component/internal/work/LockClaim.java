@@ -7,6 +7,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.ThreadLocks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -52,8 +53,12 @@ public final class LockClaim {
 
     /** Whether the claim is active, and a part that began under the lock is in a step. */
     public boolean waitsForParts() {
+        return waitsForPartsBut(Set.of());
+    }
+
+    boolean waitsForPartsBut(Set<String> exchangeIds) {
         RunningParts running = parts;
-        return running != null && isActive() && running.hasAnyExcept(around);
+        return running != null && isActive() && running.hasAnyExcept(around, exchangeIds);
     }
 
     /** Stops waiting for an exchange that asks for the names again. */

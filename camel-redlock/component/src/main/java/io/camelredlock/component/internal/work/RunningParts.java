@@ -5,12 +5,18 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The parts that are in a step under the locks of one exchange. A loss fails each part only at its next step, and with
  * {@code stopOnException} the first of them ends the whole exchange. So the others still work when the exchange retries
  * or releases. Thread-safe.
+ *
+ * <p>A split that ends under valid locks, as at its time-out, has <i>given up</i> its parts. The release would not have
+ * waited for those, so no claim does.
  */
 final class RunningParts {
 
@@ -21,12 +27,41 @@ final class RunningParts {
     @GuardedBy("this")
     private @Nullable Map<String, Running> parts;
 
+    /** Whether each split has given up its parts. Null like {@link #parts}. */
+    @GuardedBy("this")
+    private @Nullable Map<StepInProgress, Boolean> splits;
+
+    private final LockSet locks;
+
+    RunningParts(LockSet locks) {
+        this.locks = locks;
+    }
+
     /** Counts the part of this step until the step ends. */
     void add(StepInProgress step, StepInProgress split) {
+        if (isNew(split)) {
+            split.watch(() -> noteEnd(split, !hasLostLock()));
+        }
         Running running = new Running(step, split);
         if (put(running) && !step.watch(() -> remove(running))) {
             remove(running);
         }
+    }
+
+    private synchronized boolean isNew(StepInProgress split) {
+        splits = splits == null ? new WeakHashMap<>() : splits;
+        return splits.putIfAbsent(split, false) == null;
+    }
+
+    private synchronized void noteEnd(StepInProgress split, boolean hasGivenUp) {
+        Objects.requireNonNull(splits).put(split, hasGivenUp);
+    }
+
+    /** A lock that a retry has acquired again does not count. */
+    private boolean hasLostLock() {
+        return locks.lost().stream()
+                .anyMatch(lost -> locks.touching(lost.names()).stream()
+                        .noneMatch(again -> again.lease().isValid() && again.covers(lost.names())));
     }
 
     private synchronized boolean put(Running running) {
@@ -52,8 +87,25 @@ final class RunningParts {
         }
     }
 
-    /** Whether a part is in a step, not counting the parts of these splits. */
-    synchronized boolean hasAnyExcept(List<StepInProgress> splits) {
-        return parts != null && parts.values().stream().anyMatch(running -> !splits.contains(running.split()));
+    /** Whether a part is in a step, not counting these exchanges, and the parts of the splits around the holder. */
+    synchronized boolean hasAnyExcept(List<StepInProgress> around, Set<String> exchangeIds) {
+        for (Running running : parts == null ? List.<Running>of() : parts.values()) {
+            if (!around.contains(running.split())
+                    && !exchangeIds.contains(running.step().exchangeId())
+                    && !isGivenUp(running.split(), around)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @GuardedBy("this")
+    private boolean isGivenUp(StepInProgress split, List<StepInProgress> around) {
+        for (StepInProgress step = split; step != null && !around.contains(step); step = step.origin()) {
+            if (Objects.requireNonNull(splits).getOrDefault(step, false)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

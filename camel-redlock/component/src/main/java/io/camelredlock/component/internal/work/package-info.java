@@ -38,8 +38,8 @@
  * ReleaseThrottle} paces the releases of a large batch. {@code HeldLocks} finds the locks that stay held while an
  * exchange waits, and {@code OpenSteps} notices an exchange that Camel has dropped.
  *
- * <p>After an outage, a lost lock keeps others out until the same release: see {@code LockClaim}, {@code RunningParts}
- * and {@code Heir}.
+ * <p>After an outage, a lost lock keeps others out until the same release: see {@code LockClaim}, {@code RunningParts},
+ * {@code Heir} and {@code HaltedWork}.
  *
  * <p>Ticks and keys also need the outcome of their work, which {@code WorkEnd} and {@code WorkEndStateMachine} find.
  * The classes that are named after warnings only log.

@@ -28,6 +28,10 @@ public final class TokenGenerator {
         return new Token(lost.value().substring(SHARED_DIGITS) + "!");
     }
 
+    public static boolean isOfHeir(Token claim, Token token) {
+        return token.value().regionMatches(0, claim.value(), 0, SHARED_DIGITS);
+    }
+
     /** Makes a token that passes the claim. It has the usual form, because a hand-over string takes no other. */
     public static Token ofHeir(Token claim, Token random) {
         return new Token(

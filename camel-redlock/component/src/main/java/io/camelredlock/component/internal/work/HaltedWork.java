@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.camelredlock.component.OnLost;
+import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The work under a claimed lock whose loss lets it run no further ordinary step. It may still ask for the lock in ways
+ * that show no tie to its exchange, so this class knows where its threads stand. Thread-safe.
+ *
+ * <p>A request counts as that of the work, and so as an {@link Heir}, in two cases:
+ *
+ * <ul>
+ *   <li>It comes from the work's thread between two steps, as from a synchronization or an aggregation strategy.
+ *   <li>It comes while a handler of the loss waits for a future or a reply. A retry through a queue or a pool looks
+ *       like any other request, so each one passes that begins during this wait.
+ * </ul>
+ */
+public final class HaltedWork {
+
+    /** A thread that waits for another exchange parks on one of these. */
+    private static final Set<Class<?>> REPLIES =
+            Set.of(CompletableFuture.class, FutureTask.class, CountDownLatch.class);
+
+    /** How many times {@link #settle} looks at a busy thread, a millisecond apart. */
+    private static final int MAX_LOOKS = 1_000;
+
+    @GuardedBy("ALL")
+    private static final Map<ExchangeLock, HaltedWork> ALL = new WeakHashMap<>();
+
+    private static volatile boolean exists;
+
+    /** Where an exchange stands: in the step of a handler, or between two steps if {@code step} is null. */
+    private record Place(ReentryTurn turn, @Nullable StepInProgress step) {
+
+        ExchangeLineage lineage() {
+            return turn.entrant;
+        }
+
+        boolean hasThread() {
+            return step == null || step.runsOn(lineage().thread());
+        }
+
+        boolean isOfCaller() {
+            return step == null && lineage().thread().equals(Thread.currentThread());
+        }
+
+        boolean awaitsReply() {
+            Object blocker = LockSupport.getBlocker(lineage().thread());
+            return hasThread()
+                    && blocker != null
+                    && REPLIES.contains(blocker.getClass().getNestHost());
+        }
+    }
+
+    /** At most one for each thread and each exchange. */
+    @GuardedBy("this")
+    private final List<Place> places = new ArrayList<>();
+
+    /** The open steps of handlers. The routes that they call belong to the handler too. */
+    @GuardedBy("this")
+    private final List<StepInProgress> handlers = new ArrayList<>();
+
+    /** Whether the route has caught the loss, and has gone on with ordinary steps. */
+    private volatile boolean hasGoneOn;
+
+    /** Whether the work has asked for the lock on its own thread, so that its wait may be for Redis. */
+    private volatile boolean hasAskedItself;
+
+    private HaltedWork() {}
+
+    /** Notes that a step has ended, or that a loss has refused it. */
+    public static void afterStep(Exchange exchange) {
+        List<ExchangeLock> lost = ExchangeLocks.lost(exchange);
+        for (int i = 0; i < lost.size(); i++) { // An iterator would be allocated after every step.
+            of(lost.get(i)).ifPresent(work -> work.stand(ExchangeLineage.of(exchange), null, true));
+        }
+    }
+
+    /** Notes that a step has begun. */
+    public static void inStep(Exchange exchange, boolean isOfHandler) {
+        List<ExchangeLock> lost = ExchangeLocks.lost(exchange);
+        for (int i = 0; i < lost.size(); i++) {
+            ExchangeLock lock = lost.get(i);
+            of(lock).ifPresent(work -> work.begin(lock, exchange, isOfHandler));
+        }
+    }
+
+    private static Optional<HaltedWork> of(ExchangeLock lock) {
+        if (lock.rules().onLost() != OnLost.fail
+                || !lock.purpose().isOfLockStep()
+                || !lock.claim().isActive()) {
+            return Optional.empty();
+        }
+        synchronized (ALL) {
+            exists = true;
+            return Optional.of(ALL.computeIfAbsent(lock, first -> new HaltedWork()));
+        }
+    }
+
+    /** Returns the halted work of all engines by its lock. Empty while Redis is well. */
+    static Map<ExchangeLock, HaltedWork> all() {
+        if (!exists) {
+            return Map.of();
+        }
+        synchronized (ALL) {
+            ALL.keySet().removeIf(lock -> !lock.claim().isActive());
+            exists = !ALL.isEmpty();
+            return Map.copyOf(ALL);
+        }
+    }
+
+    private void begin(ExchangeLock lock, Exchange exchange, boolean isOfHandler) {
+        ExchangeLineage lineage = ExchangeLineage.of(exchange);
+        StepInProgress step = StepInProgress.of(exchange);
+        boolean handles =
+                step != null && isHandling(step, lineage, isOfHandler || ErrorHandlerDetection.isInHandler(exchange));
+        if (!handles && lock.isCutShort()) {
+            hasGoneOn = true;
+        }
+        stand(lineage, step, handles);
+    }
+
+    private synchronized boolean isHandling(StepInProgress step, ExchangeLineage lineage, boolean isOfHandler) {
+        handlers.removeIf(StepInProgress::hasStopped);
+        if (isOfHandler) {
+            handlers.add(step);
+        }
+        return handlers.stream()
+                .anyMatch(open -> open.exchangeId().equals(lineage.exchangeId())
+                        || lineage.origins().contains(open));
+    }
+
+    private synchronized void stand(ExchangeLineage lineage, @Nullable StepInProgress step, boolean isHalted) {
+        places.removeIf(place -> place.lineage().thread().equals(lineage.thread())
+                || place.lineage().exchangeId().equals(lineage.exchangeId()));
+        if (isHalted) {
+            places.add(new Place(new ReentryTurn(lineage, false), step));
+        }
+    }
+
+    private synchronized List<Place> places() {
+        return hasGoneOn ? List.of() : List.copyOf(places);
+    }
+
+    void noteOwnRequest() {
+        hasAskedItself = true;
+    }
+
+    /**
+     * Returns when the calling thread is due, if its request counts as that of the work.
+     *
+     * @param mayBlock whether it may give a handler a moment to begin its wait
+     */
+    Optional<BooleanSupplier> turnOfCaller(ExchangeLock lock, boolean mayBlock) {
+        Optional<Place> own =
+                placesWithin(lock).stream().filter(Place::isOfCaller).findAny();
+        if (own.isPresent()) {
+            noteOwnRequest();
+            return Optional.of(() -> isAlone(lock, List.of(own.get())));
+        }
+        if (mayBlock) {
+            settle(lock);
+        }
+        List<Place> before = awaitingReply(lock);
+        return before.isEmpty()
+                ? Optional.empty()
+                : Optional.of(() -> {
+                    List<Place> now = awaitingReply(lock);
+                    return before.stream().anyMatch(now::contains) && isAlone(lock, now);
+                });
+    }
+
+    /** Leaves out copies that code has made, because that code may work beside them. */
+    private List<Place> placesWithin(ExchangeLock lock) {
+        ReentryTurns turns = lock.turns();
+        return places().stream()
+                .filter(place -> turns.isOwnerWaitingFor(place.turn()))
+                .filter(place -> place.lineage().withWholes().anyMatch(turns::isOwner))
+                .toList();
+    }
+
+    private List<Place> handling(ExchangeLock lock) {
+        return hasAskedItself || !lock.isCutShort() ? List.of() : placesWithin(lock);
+    }
+
+    private List<Place> awaitingReply(ExchangeLock lock) {
+        return handling(lock).stream().filter(Place::awaitsReply).toList();
+    }
+
+    /** A retry can reach its lock step before its sender has begun to wait. No event tells of that, so this polls. */
+    private void settle(ExchangeLock lock) {
+        for (int look = 0; look < MAX_LOOKS && isUndecided(lock); look++) {
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    private boolean isUndecided(ExchangeLock lock) {
+        return handling(lock).stream()
+                .filter(Place::hasThread)
+                .map(place -> place.lineage().thread())
+                .anyMatch(thread -> !thread.equals(Thread.currentThread()) && StepInProgress.isBusy(thread));
+    }
+
+    /** Whether no sender, entrant or other part works beside those that stand at these places. */
+    private static boolean isAlone(ExchangeLock lock, List<Place> halted) {
+        Set<String> exchangeIds = new HashSet<>();
+        halted.forEach(place -> place.lineage().withWholes().forEach(exchangeIds::add));
+        return halted.stream().anyMatch(place -> lock.turns().wouldAdmit(place.turn()))
+                && !lock.claim().waitsForPartsBut(exchangeIds);
+    }
+}
