@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.springboot.OncePerTick;
 import io.camelredlock.springboot.job.JobMembers.Noting;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +24,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.retry.support.RetryTemplate;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
@@ -196,6 +199,101 @@ final class TenantSchedulerIT {
         List.of("cron", "rate", "delay", "twoDelays", "failing").forEach(job -> members.awaitMore(job, 1));
         bean.rate();
         bean.rate();
+
+        assertThat(members.notes("error")).isEmpty();
+    }
+
+    /** Its clock is ahead. */
+    static class Early {
+
+        @Bean
+        ThreadPoolTaskScheduler taskScheduler(JobMembers members) {
+            ThreadPoolTaskScheduler scheduler = new Wrapping(members, task -> task);
+            scheduler.setClock(Clock.offset(Clock.systemDefaultZone(), Duration.ofMillis(400)));
+            return scheduler;
+        }
+    }
+
+    static class TwoCrons extends Noting {
+
+        @Scheduled(cron = "*/2 * * * * *")
+        @Scheduled(cron = "*/2 * * * * *", zone = "Asia/Tokyo")
+        @Scheduled(cron = "*/2 * * * * *", zone = "UTC")
+        @OncePerTick("crons")
+        void write() {
+            note("crons");
+        }
+    }
+
+    @Test
+    void cronsMayCoincideOnASchedulerWhoseClockIsAhead() {
+        members.start(List.of(Early.class, TwoCrons.class));
+
+        members.awaitNotes("crons", 3);
+
+        assertThat(members.notes("error")).isEmpty();
+    }
+
+    static class Hourly extends Noting {
+
+        @Scheduled(fixedRate = 3_600_000)
+        @OncePerTick("rate")
+        void rate() {
+            note("rate");
+        }
+
+        @Scheduled(fixedDelay = 3_600_000)
+        @OncePerTick("delay")
+        void delay() {
+            note("delay");
+        }
+    }
+
+    /** As each task fires, another thread runs it by hand. */
+    static class WarmingUp {
+
+        @Bean
+        ThreadPoolTaskScheduler taskScheduler(JobMembers members) {
+            return new Wrapping(members, task -> () -> {
+                CompletableFuture<?> byHand = CompletableFuture.runAsync(task, work -> new Thread(work).start());
+                task.run();
+                byHand.join();
+                members.notes.add("fired");
+            });
+        }
+    }
+
+    @Test
+    void anApplicationMayRunSpringsTaskAsItFires() {
+        members.start(List.of(WarmingUp.class, Hourly.class));
+
+        soon().until(() -> members.notes("fired").size() + members.notes("error").size() == 2);
+
+        assertThat(members.notes("error")).isEmpty();
+    }
+
+    static class Counting {
+
+        @Bean
+        ThreadPoolTaskScheduler taskScheduler(JobMembers members) {
+            return new Wrapping(members, task -> () -> {
+                task.run();
+                members.notes.add("fired");
+            });
+        }
+    }
+
+    @Test
+    void aBeanMayBeScheduledAgain() {
+        ConfigurableApplicationContext member = members.start(List.of(Counting.class, Hourly.class));
+        var scheduling = member.getBean(ScheduledAnnotationBeanPostProcessor.class);
+        Hourly bean = member.getBean(Hourly.class);
+
+        for (int firings : List.of(2, 4, 6)) {
+            soon().until(() -> members.notes("fired").size() + members.notes("error").size() >= firings);
+            scheduling.postProcessBeforeDestruction(bean, "hourly");
+            scheduling.postProcessAfterInitialization(bean, "hourly");
+        }
 
         assertThat(members.notes("error")).isEmpty();
     }

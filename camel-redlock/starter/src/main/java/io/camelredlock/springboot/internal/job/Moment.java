@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.job;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -8,7 +9,17 @@ import java.time.Instant;
 record Moment(long nanos, Instant wall) {
 
     static Moment now() {
-        return new Moment(System.nanoTime(), Instant.now());
+        return now(Clock.systemUTC());
+    }
+
+    static Moment now(Clock clock) {
+        return new Moment(System.nanoTime(), clock.instant());
+    }
+
+    /** Returns this moment as another wall clock has shown it. */
+    Moment by(Clock clock) {
+        Moment now = now(clock);
+        return new Moment(nanos, now.wall.minus(now.since(this)));
     }
 
     Duration since(Moment earlier) {
