@@ -77,6 +77,19 @@ final class HeirsIT {
     /** These ask when their claim ends anyway, so a rival may come first. */
     private static final List<String> RETURNING = List.of("completion", "policy-redelivery", "jms", "sender");
 
+    private static final List<String> BESIDE_OTHER_WORK = List.of(
+            "sibling",
+            "parent",
+            "stranger",
+            "call",
+            "receiver",
+            "sender",
+            "tap",
+            "key",
+            "sent-key",
+            "handler",
+            "shared");
+
     private final Rivals.Gate partMayFail = new Rivals.Gate();
     private final Rivals.Gate handlerMayEnd = new Rivals.Gate();
     private Rivals members;
@@ -375,18 +388,6 @@ final class HeirsIT {
 
     @Test
     void anHeirWaitsForTheOtherWorkUnderItsLostLock() throws Exception {
-        List<String> names = List.of(
-                "sibling",
-                "parent",
-                "stranger",
-                "call",
-                "receiver",
-                "sender",
-                "tap",
-                "key",
-                "sent-key",
-                "handler",
-                "shared");
         members.start(r -> {
             addShared(r);
             addFailingParts(r);
@@ -394,8 +395,8 @@ final class HeirsIT {
             addUntiedWaiters(r);
             addKeys(r);
         });
-        members.begin(names);
-        await().until(() -> members.journal("parts").count("waits") == names.size());
+        members.begin(BESIDE_OTHER_WORK);
+        await().until(() -> members.journal("parts").count("waits") == BESIDE_OTHER_WORK.size());
 
         members.restartRedis();
         partMayFail.open();
@@ -406,10 +407,10 @@ final class HeirsIT {
         members.outlastTakeoverWait();
         members.workMayEnd.open();
 
-        names.forEach(
+        BESIDE_OTHER_WORK.forEach(
                 name -> await().alias(name).until(() -> members.journal(name).has("retry")));
-        SoftAssertions.assertSoftly(softly ->
-                names.forEach(name -> softly.assertThat(members.journal(name).entries())
+        SoftAssertions.assertSoftly(softly -> BESIDE_OTHER_WORK.forEach(
+                name -> softly.assertThat(members.journal(name).entries())
                         .as(name)
                         .filteredOn(entry -> !entry.equals("caught"))
                         .containsExactly("begins", "ends", "retry")));

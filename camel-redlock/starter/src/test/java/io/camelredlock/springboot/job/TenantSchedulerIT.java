@@ -267,7 +267,8 @@ final class TenantSchedulerIT {
     void anApplicationMayRunSpringsTaskAsItFires() {
         members.start(List.of(WarmingUp.class, Hourly.class));
 
-        soon().until(() -> members.notes("fired").size() + members.notes("error").size() == 2);
+        soon().until(() ->
+                members.notes("fired").size() + members.notes("error").size() == 2);
 
         assertThat(members.notes("error")).isEmpty();
     }
@@ -290,7 +291,8 @@ final class TenantSchedulerIT {
         Hourly bean = member.getBean(Hourly.class);
 
         for (int firings : List.of(2, 4, 6)) {
-            soon().until(() -> members.notes("fired").size() + members.notes("error").size() >= firings);
+            soon().until(() ->
+                    members.notes("fired").size() + members.notes("error").size() >= firings);
             scheduling.postProcessBeforeDestruction(bean, "hourly");
             scheduling.postProcessAfterInitialization(bean, "hourly");
         }

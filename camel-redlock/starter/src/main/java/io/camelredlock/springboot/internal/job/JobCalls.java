@@ -37,9 +37,10 @@ record JobCalls(Clock clock, SecondCallDetector onScheduler, SecondCallDetector 
     /** A parallel stream over the tenants runs on both the scheduler's thread and those of a fork-join pool. */
     private SecondCallDetector ofThisThread() {
         boolean isScheduled = ForkJoinTask.inForkJoinPool()
-                || STACK.walk(frames -> frames.map(frame -> frame.getDeclaringClass().getNestHost())
-                        .anyMatch(type -> type == DelegatingErrorHandlingRunnable.class
-                                || type == ScheduledThreadPoolExecutor.class));
+                || STACK.walk(
+                        frames -> frames.map(frame -> frame.getDeclaringClass().getNestHost())
+                                .anyMatch(type -> type == DelegatingErrorHandlingRunnable.class
+                                        || type == ScheduledThreadPoolExecutor.class));
         return isScheduled ? onScheduler : elsewhere;
     }
 }
