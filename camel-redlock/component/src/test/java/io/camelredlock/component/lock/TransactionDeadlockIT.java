@@ -144,6 +144,7 @@ final class TransactionDeadlockIT extends OneLockContext {
         both.await();
     }
 
+    @SuppressWarnings("LockNotBeforeTry") // nothing runs under the lock
     private static void take(LockContext member, String way, String name) throws Exception {
         switch (way) {
             case "once" -> new Once(member.component().redlock(), "orders").run(name, (lease, signal) -> true);
