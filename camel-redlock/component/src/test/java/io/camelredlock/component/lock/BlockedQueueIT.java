@@ -65,6 +65,34 @@ final class BlockedQueueIT extends OneLockContext {
         await().until(() -> locks.journal.count("done") == 60);
     }
 
+    /** Some endpoint of the queue blocks, but the sender that would fail does not. */
+    @ParameterizedTest
+    @ValueSource(strings = {"the consumer's", "an idle route's", "that of a next queue"})
+    void aBlockingEndpointDoesNotLetAnotherSenderFail(String blocking) throws Exception {
+        String next = "seda:next?size=4&blockWhenFull=true";
+        startRoutes(r -> {
+            r.from("direct:work").to(LOCK).process(locks.journal.step("done"));
+            switch (blocking) {
+                case "the consumer's" -> r.from(QUEUE + "&blockWhenFull=true").to("direct:work");
+                case "an idle route's" -> {
+                    r.from(QUEUE).to("direct:work");
+                    r.from("direct:bulk").to(QUEUE + "&blockWhenFull=true");
+                }
+                default -> {
+                    r.from(QUEUE).to(next);
+                    r.from(next).to("direct:work");
+                }
+            }
+        });
+        Lease theirs = locks.keptByOther("order-0");
+        ProducerTemplate sender = locks.template();
+
+        IntStream.range(0, 60).forEach(order -> sendWithoutHurry(sender, order));
+
+        theirs.release();
+        await().until(() -> locks.journal.count("done") == 60);
+    }
+
     @Test
     void aSenderThatBlocksIsSlowedDown() throws Exception {
         startWork(QUEUE, LOCK);

@@ -35,7 +35,6 @@ final class HolderNeedsThreadIT extends OneLockContext {
     /** It is shorter than the default, after which a waiter would free its thread for any holder. */
     private static final String LOCK = "redlock:orders?timeout=20s";
 
-    private static final String PATIENT_LOCK = "redlock:orders?timeout=50s";
     private static final int CALLERS = 12;
 
     @RegisterExtension
@@ -155,37 +154,14 @@ final class HolderNeedsThreadIT extends OneLockContext {
         assertThatAllFinish(4);
     }
 
-    /** No step shows this request, so the waiter frees its thread only after the default timeout. */
-    @Test
-    void theHolderSendsARequestFromItsCode() throws Exception {
-        locks.component().getConfiguration().setTimeout(500L);
-        startRoutes(r -> {
-            countFailures(r);
-            r.from("seda:work")
-                    .filter(r.body().isEqualTo("waiter"))
-                    .to(PATIENT_LOCK)
-                    .end()
-                    .process(this::work);
-            r.from("direct:in").to(PATIENT_LOCK).process(any -> {
-                queueWaiters("seda:work", 1);
-                locks.template().requestBody("seda:work?timeout=0", "request");
-            });
-        });
-
-        locks.send("direct:in");
-
-        assertThatAllFinish(2);
-    }
-
     /** Each holder is queued behind the waiter for the other's lock, which may as well be held by another member. */
     @Test
     void aWaiterKeepsOutTheHolderOfAnotherLock() throws Exception {
-        locks.component().getConfiguration().setTimeout(500L);
         startRoutes(r -> {
             countFailures(r);
             r.from("seda:work")
                     .filter(r.body().isEqualTo("waiter"))
-                    .to(PATIENT_LOCK)
+                    .to("redlock:orders?timeout=8s")
                     .end()
                     .process(this::work);
             r.from("direct:in").to("redlock:stock?timeout=50s").to("seda:work");

@@ -54,6 +54,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
                         throw ExchangeResumer.cause(failure);
                     }
                     ExchangeLocks.remove(lock, given);
+                    LocalHolder.noteHandedOver(lock.names(), given);
                     ResultHeaders.begin(given, lock.lease().resources());
                     put(text, call.handoverHeader(), given.getMessage());
                 }),
@@ -158,6 +159,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
             if (lease != null) {
                 ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), settings);
                 ComponentLocks.give(lock, call.resources(), exchange);
+                LocalHolder.noteHandedOver(List.of(), exchange);
                 return;
             }
             ResultHeaders.notAcquired(exchange, call.resources());

@@ -2,18 +2,24 @@
 package io.camelredlock.component.internal.work;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
+import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
+import org.apache.camel.model.ExecutorServiceAwareDefinition;
+import org.apache.camel.model.RecipientListDefinition;
 import org.apache.camel.processor.Delayer;
 import org.apache.camel.processor.Enricher;
 import org.apache.camel.processor.MulticastProcessor;
-import org.apache.camel.processor.RecipientList;
 import org.apache.camel.processor.RoutingSlip;
 import org.apache.camel.processor.SendDynamicProcessor;
 import org.apache.camel.processor.SendProcessor;
 import org.apache.camel.processor.ThreadsProcessor;
 import org.apache.camel.processor.Throttler;
+import org.apache.camel.support.CamelContextHelper;
 import org.jspecify.annotations.Nullable;
 
 /** A step after which its exchange may go on in one of the {@link Lanes}. Thread-safe. */
@@ -26,27 +32,45 @@ public final class LaneStep {
     }
 
     /** Returns null for a step that leads into no lane that we know. */
-    public static @Nullable LaneStep of(Processor step) {
-        Object lane = behind(step);
+    public static @Nullable LaneStep of(Processor step, NamedNode definition, CamelContext context) {
+        Object lane = definition instanceof RecipientListDefinition // Camel wraps its processor in a pipeline.
+                ? Lanes.REPLIES
+                : behind(step, sharedPool(definition, context).orElse(step));
         return lane == null ? null : new LaneStep(lane);
     }
 
-    private static @Nullable Object behind(Processor step) {
+    /** Returns the executor that the application has given to the step, and perhaps to others too. */
+    private static Optional<Object> sharedPool(NamedNode definition, CamelContext context) {
+        if (!(definition instanceof ExecutorServiceAwareDefinition<?> step)) {
+            return Optional.empty();
+        }
+        return Optional.<Object>ofNullable(step.getExecutorServiceBean())
+                .or(() -> Optional.ofNullable(CamelContextHelper.parseText(context, step.getExecutorServiceRef()))
+                        .map(name -> context.getRegistry().lookupByName(name))
+                        .filter(ExecutorService.class::isInstance));
+    }
+
+    private static @Nullable Object behind(Processor step, Object pool) {
         if (step instanceof SendProcessor send) {
             String queue = Lanes.ofQueue(send.getDestination());
             return queue == null && send.getDestination().isRemote() ? Lanes.REPLIES : queue;
         } else if (step instanceof ThreadsProcessor threads) {
             return threads.getExecutorService();
         } else if (step instanceof MulticastProcessor parts) {
-            return parts.isParallelProcessing() ? step : null;
+            return parts.isParallelProcessing() ? pool : null;
         } else if (step instanceof Delayer || step instanceof Throttler) {
-            return step;
+            return pool;
         }
-        boolean sendsAnywhere = step instanceof SendDynamicProcessor
-                || step instanceof Enricher
-                || step instanceof RecipientList
-                || step instanceof RoutingSlip;
+        boolean sendsAnywhere =
+                step instanceof SendDynamicProcessor || step instanceof Enricher || step instanceof RoutingSlip;
         return sendsAnywhere ? Lanes.REPLIES : null;
+    }
+
+    /** Notes that any step under these locks takes the calling thread, with 1, or returns it, with -1. */
+    public static void count(List<ExchangeLocks> held, int change) {
+        for (int i = 0; i < held.size(); i++) { // An iterator would be allocated for every step.
+            held.get(i).lanes.countStep(change);
+        }
     }
 
     /** Notes on the exchange and on its locks that it begins this step. Returns the callback for the step. */
@@ -58,7 +82,7 @@ public final class LaneStep {
         }
         held.forEach(locks -> locks.lanes.visits.add(visit));
         return done -> {
-            held.forEach(locks -> locks.lanes.visits.remove(visit));
+            held.forEach(locks -> locks.lanes.leave(visit));
             callback.done(done);
         };
     }
