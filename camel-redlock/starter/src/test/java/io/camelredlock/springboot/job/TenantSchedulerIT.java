@@ -216,9 +216,8 @@ final class TenantSchedulerIT {
 
     static class TwoCrons extends Noting {
 
-        @Scheduled(cron = "*/2 * * * * *")
-        @Scheduled(cron = "*/2 * * * * *", zone = "Asia/Tokyo")
-        @Scheduled(cron = "*/2 * * * * *", zone = "UTC")
+        @Scheduled(cron = "* * * * * *")
+        @Scheduled(cron = "*/5 * * * * *")
         @OncePerTick("crons")
         void write() {
             note("crons");
@@ -229,7 +228,7 @@ final class TenantSchedulerIT {
     void cronsMayCoincideOnASchedulerWhoseClockIsAhead() {
         members.start(List.of(Early.class, TwoCrons.class));
 
-        members.awaitNotes("crons", 3);
+        members.awaitNotes("crons", 6);
 
         assertThat(members.notes("error")).isEmpty();
     }
