@@ -209,7 +209,7 @@ final class TenantSchedulerIT {
         @Bean
         ThreadPoolTaskScheduler taskScheduler(JobMembers members) {
             ThreadPoolTaskScheduler scheduler = new Wrapping(members, task -> task);
-            scheduler.setClock(Clock.offset(Clock.systemDefaultZone(), Duration.ofMillis(400)));
+            scheduler.setClock(Clock.offset(Clock.systemUTC(), Duration.ofMillis(400)));
             return scheduler;
         }
     }
