@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.transaction.jta.JtaTransactionManager;
 
 /** Takes the package of each component, and the names and defaults of its options, from Camel's catalog. */
 @Tag("camel-contract")
@@ -142,6 +143,16 @@ class ConsumerTableTest {
             """)
     void eachSourceHasOneClass(String uri, Redelivery expected) throws Exception {
         assertThat(profileOf(uri).redelivery()).isEqualTo(expected);
+    }
+
+    /** With a connection factory that lacks XA, the rollback would not return the message. */
+    @Test
+    void aJtaManagerAloneLeavesAMessageInDoubt() {
+        Map<String, Object> given = Map.of("transactionManager", new JtaTransactionManager());
+        ConsumerRow row = new ConsumerRow("jms:a", "4.18.0", given::get);
+        Objects.requireNonNull(ConsumerTable.ROWS.get("jms")).accept(row);
+
+        assertThat(row.profile().redelivery()).isEqualTo(Redelivery.POSSIBLE);
     }
 
     private static ConsumerProfile profileOf(String uri) throws Exception {
