@@ -26,6 +26,7 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.support.SynchronizationAdapter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -58,7 +59,10 @@ final class IdleLimitIT extends OneLockContext {
             "delayed",
             "delayed-part",
             "redelivered-later",
-            "two-consumers");
+            "two-consumers",
+            "next-recipient",
+            "strategy",
+            "clean-up");
     private static final List<String> ENDING = List.of(
             "waiting",
             "discarded",
@@ -105,6 +109,7 @@ final class IdleLimitIT extends OneLockContext {
             addWorking(r, inbox);
             addEnding(r);
             addWaitingInStep(r);
+            addWorkingAfterFailure(r);
             addDroppedInStep(r);
         });
         begin();
@@ -215,6 +220,34 @@ final class IdleLimitIT extends OneLockContext {
         r.from("seda:topic?multipleConsumers=true").log("noted");
     }
 
+    /** No step shows this work, and the latest one has failed. */
+    private void addWorkingAfterFailure(RouteBuilder r) {
+        r.getContext().getRegistry().bind("work", work);
+        r.from("direct:fails").throwException(new IllegalStateException("on purpose"));
+        r.from("direct:next-recipient").to(lock("next-recipient")).recipientList(r.constant("direct:fails,bean:work"));
+        r.from("direct:strategy")
+                .to(lock("strategy"))
+                .split(r.constant("1"), (all, part) -> {
+                    awaitEndOfWork();
+                    return part;
+                })
+                .parallelProcessing()
+                .to("direct:fails");
+        r.from("direct:clean-up")
+                .to(lock("clean-up"))
+                .process(exchange -> exchange.getExchangeExtension().addOnCompletion(new SynchronizationAdapter() {
+                    @Override
+                    public void onFailure(Exchange failed) {
+                        awaitEndOfWork();
+                    }
+                }))
+                .to("direct:fails");
+    }
+
+    private void awaitEndOfWork() {
+        await().forever().until(() -> workMayEnd.getCount() == 0);
+    }
+
     private void addDroppedInStep(RouteBuilder r) {
         r.from("direct:discard").threads().executorService(discarding).log("never");
         r.from("direct:pool-discards").to(lock("pool-discards")).to("direct:discard");
@@ -258,15 +291,25 @@ final class IdleLimitIT extends OneLockContext {
             locks.template().sendBody("direct:" + route, "");
         }
         locks.template().send("direct:copy", locks.send("direct:late-copy").getProperty("copy", Exchange.class));
-        for (String route :
-                List.of("step", "permit", "policy", "key", "sender", "redelivered", "manual-at-work", "chosen")) {
+        for (String route : List.of(
+                "step",
+                "permit",
+                "policy",
+                "key",
+                "sender",
+                "redelivered",
+                "manual-at-work",
+                "chosen",
+                "next-recipient",
+                "strategy",
+                "clean-up")) {
             new Thread(() -> locks.template().send("direct:" + route, exchange -> {})).start();
         }
         new Thread(() -> new TransactionTemplate(
                                 new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
                         .executeWithoutResult(transaction -> {
                             locks.send("direct:kept");
-                            await().forever().until(() -> workMayEnd.getCount() == 0);
+                            awaitEndOfWork();
                         }))
                 .start();
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,19 @@ final class OpenSteps {
             } catch (RuntimeException changedMeanwhile) {
                 return true;
             }
+        }
+
+        /**
+         * Whether an error handler has begun with the failure, and has not passed it on. After that, code may work
+         * without a step, such as the next recipient or a strategy, and nobody may need a failed copy any more.
+         */
+        boolean isLeftInHandler() {
+            Exchange failed = exchange.get();
+            if (failed == null) {
+                return origin == null || origin.hasStopped();
+            }
+            return exception.equals(failed.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT))
+                    && !failed.getExchangeExtension().isErrorHandlerHandledSet();
         }
     }
 
@@ -129,7 +143,7 @@ final class OpenSteps {
             return false;
         }
         Set<String> waiting = new HashSet<>();
-        if (failure != null) {
+        if (failure != null && failure.isLeftInHandler()) {
             addWaiting(failure.exchangeId(), failure.origin(), waiting);
         }
         for (int i = steps.size() - 1; i >= 0; i--) {
