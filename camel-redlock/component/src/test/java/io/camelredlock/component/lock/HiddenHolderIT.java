@@ -238,14 +238,14 @@ final class HiddenHolderIT extends OneLockContext {
         assertThat(locks.journal.entries()).allMatch(thread -> thread.contains("seda://work"));
     }
 
-    /** A listener cannot be freed. Three of its holders need it, and the last is only slow. All wait side by side. */
+    /** A listener cannot be freed. Three of its holders need it, and two are only slow. All wait side by side. */
     @Test
     @Tag("slow")
     @Tag("lengthy")
     void aJmsListenerOutwaitsOnlyAHolderThatDoesNotNeedIt() throws Exception {
         locks.context.addComponent("jms", BROKER.component());
         String forLong = "?requestTimeout=45000";
-        List<String> holders = List.of("manual", "step", "template", "slow");
+        List<String> holders = List.of("manual", "step", "template", "slow", "retrying");
         start(r -> {
             for (String name : holders) {
                 r.from("jms:" + name)
@@ -266,11 +266,20 @@ final class HiddenHolderIT extends OneLockContext {
                     .to("direct:hold")
                     .process(any -> locks.template().requestBody("jms:template" + forLong, ""));
             r.from("direct:slow").to("direct:hold").process(any -> Thread.sleep(36_000));
+            r.from("direct:retrying")
+                    .onException(IOException.class)
+                    .maximumRedeliveries(1)
+                    .redeliveryDelay(36_000)
+                    .end()
+                    .to("direct:hold")
+                    .throwException(new IOException("on purpose"));
         });
 
         holders.forEach(name -> sendAside("direct:" + name, name));
 
-        await().atMost(Duration.ofSeconds(90)).until(() -> locks.journal.has("done"));
+        await().atMost(Duration.ofSeconds(90))
+                .until(() -> locks.journal.entries().size() == holders.size());
+        assertThat(locks.journal.count("done")).isEqualTo(2);
         assertThat(locks.journal.count("LockNotAcquiredException")).isEqualTo(3);
     }
 

@@ -42,9 +42,13 @@ final class OpenSteps {
         /** Whether a handler has taken the failure, or will repeat the step. */
         boolean isSeenTo() {
             Exchange failed = exchange.get();
+            return (failed != null && !exception.equals(failed.getException())) || willBeRepeated();
+        }
+
+        boolean willBeRepeated() {
+            Exchange failed = exchange.get();
             try {
-                return failed != null
-                        && (!exception.equals(failed.getException()) || redeliveriesOf(failed) > redeliveries);
+                return failed != null && redeliveriesOf(failed) > redeliveries;
             } catch (RuntimeException changedMeanwhile) {
                 return true;
             }
@@ -129,6 +133,10 @@ final class OpenSteps {
 
     private static int redeliveriesOf(Exchange exchange) {
         return exchange.getIn().getHeader(Exchange.REDELIVERY_COUNTER) instanceof Integer count ? count : 0;
+    }
+
+    synchronized boolean awaitRedelivery() {
+        return failure != null && failure.willBeRepeated();
     }
 
     /** Returns a test whether an exchange is at work, and has not stalled since that test last ran. */
