@@ -9,6 +9,8 @@ import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -61,9 +61,9 @@ public final class HouseRules {
             .haveModifier(JavaModifier.FINAL)
             .allowEmptyShould(true);
 
-    /** A recipe uses the engine as an application does, so users can write their own. */
+    /** A recipe is built on the engine, and knows no more of it than another module does. */
     @ArchTest
-    public static final ArchRule RECIPES_USE_ONLY_THE_PUBLIC_API = noClasses()
+    public static final ArchRule RECIPES_USE_NO_INTERNAL_FOLDER = noClasses()
             .that()
             .resideInAPackage("io.camelredlock.core.recipes..")
             .should()
@@ -103,7 +103,7 @@ public final class HouseRules {
     @ArchTest
     static final ArchRule EVERY_FAILURE_HAS_A_TYPE = NO_CLASSES_SHOULD_THROW_GENERIC_EXCEPTIONS.allowEmptyShould(true);
 
-    /** Other modules use only a module's root package. */
+    /** Other modules use only a module's root package, and the package {@code spi} of the core. */
     @ArchTest
     static final ArchRule INTERNAL_FOLDERS_ARE_USED_BY_THEIR_MODULE_ALONE = classes()
             .that()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LossReasons;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.interleaving.Interleavings;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,17 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Metrics;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeListener;
+import io.camelredlock.core.spi.Scheduler;
+import io.camelredlock.core.spi.Ticker;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -7,6 +7,7 @@ import io.camelredlock.core.OneFailure.Source;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Environment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

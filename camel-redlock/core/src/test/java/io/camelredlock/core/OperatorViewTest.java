@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.spi.LeaseReport;
+import io.camelredlock.core.spi.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.internal.round.TokenGenerator;
 import io.camelredlock.core.internal.time.LeaseValidity;
+import io.camelredlock.core.spi.Token;
 import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;

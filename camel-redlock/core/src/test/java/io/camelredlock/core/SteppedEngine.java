@@ -3,6 +3,15 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.hold.CallScopedLease;
 import io.camelredlock.core.internal.lease.HeldLease;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeListener;
+import io.camelredlock.core.spi.Scheduler;
+import io.camelredlock.core.spi.Ticker;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.interleaving.Interleavings;
 import java.time.Duration;
 import java.util.ArrayList;

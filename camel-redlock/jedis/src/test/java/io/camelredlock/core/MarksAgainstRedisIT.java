@@ -6,6 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.MarkAction;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.PassiveSession;

@@ -3,6 +3,12 @@ package io.camelredlock.core;
 
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.model.ModelStore;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.ClockSample;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -6,15 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.CapturedLog;
-import io.camelredlock.core.Pause;
-import io.camelredlock.core.Pauses;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.harness.Patience;
 import io.camelredlock.core.recipes.Schedule;
 import io.camelredlock.core.recipes.ScheduledJob;
+import io.camelredlock.core.spi.Pause;
+import io.camelredlock.core.spi.Pauses;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.internal.script.Scripts;
 import io.camelredlock.testkit.RedisNode;

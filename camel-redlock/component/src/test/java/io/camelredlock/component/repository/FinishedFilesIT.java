@@ -5,7 +5,7 @@ import static io.camelredlock.component.repository.FolderSetup.FILE_NOOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockConfiguration;
-import io.camelredlock.core.Marks;
+import io.camelredlock.core.spi.Marks;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNode;
 import java.io.File;

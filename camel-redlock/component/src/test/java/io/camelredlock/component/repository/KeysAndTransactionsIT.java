@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.fixture.JmsBroker;
-import io.camelredlock.core.Marks;
+import io.camelredlock.core.spi.Marks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

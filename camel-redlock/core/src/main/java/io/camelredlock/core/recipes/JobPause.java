@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.recipes;
 
-import io.camelredlock.core.Pause;
-import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.spi.Pause;
+import io.camelredlock.core.spi.Pauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.recipes;
 
-import io.camelredlock.core.Pause;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.Pause;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Scheduler;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Scheduler;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 
 /** One process: a monotonic clock that may run a little fast or slow, and pauses in which nothing of it runs. */

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

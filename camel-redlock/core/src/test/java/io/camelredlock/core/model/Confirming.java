@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Confirmation;
+import io.camelredlock.core.spi.Confirmation;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeListener;
 
 /** Delegates to another node. Tests override single methods. */
 public interface ForwardingNode extends Node {

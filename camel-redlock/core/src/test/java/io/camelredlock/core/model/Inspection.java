@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Evidence;
+import io.camelredlock.core.spi.Evidence;
 
 /** Completes the evidence of a reply from what the server shows right after the command. */
 public interface Inspection {

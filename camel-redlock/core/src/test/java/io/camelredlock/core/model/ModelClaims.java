@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Token;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

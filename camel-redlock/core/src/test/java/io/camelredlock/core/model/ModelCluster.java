@@ -3,15 +3,15 @@ package io.camelredlock.core.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

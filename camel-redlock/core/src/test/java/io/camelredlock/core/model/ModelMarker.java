@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.spi.Incarnation;
 
 /** One client's view of a server's marker (S-T2, S-M3). It caches its results, which saves the simulation much time. */
 final class ModelMarker {

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.MarkAction;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.MarkAction;
+import io.camelredlock.core.spi.Outcome;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Verb;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.internal.pause.PauseLine;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Mandate;
+import io.camelredlock.core.spi.Mandate;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Outcome;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Verb;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

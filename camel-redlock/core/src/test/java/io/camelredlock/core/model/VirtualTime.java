@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.model;
 
-import io.camelredlock.core.Scheduler;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Scheduler;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 
 /** A clock and timers that the test advances. Events run on one thread in a reproducible order. */

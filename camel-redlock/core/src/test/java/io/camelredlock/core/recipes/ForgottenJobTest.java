@@ -4,12 +4,12 @@ package io.camelredlock.core.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.CapturedLog;
-import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.model.BlockingCall;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.recipes.JobStatus.Event;
+import io.camelredlock.core.spi.Pauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

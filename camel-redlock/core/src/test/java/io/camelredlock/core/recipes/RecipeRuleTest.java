@@ -17,7 +17,7 @@ class RecipeRuleTest {
     record OnAnInternalType(NodeGroup nodes) {}
 
     private static boolean isRefused(Class<?> recipe) {
-        return HouseRules.RECIPES_USE_ONLY_THE_PUBLIC_API
+        return HouseRules.RECIPES_USE_NO_INTERNAL_FOLDER
                 .evaluate(new ClassFileImporter().importClasses(recipe))
                 .hasViolation();
     }

@@ -2,9 +2,9 @@
 package io.camelredlock.core.simulation;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.simulation.Figures.Figure;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation;
 
-import io.camelredlock.core.Metrics;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Metrics;
+import io.camelredlock.core.spi.Verb;
 
 /**
  * Detects whether a process needed a second round for its last fencing token. An extension just before the grant can

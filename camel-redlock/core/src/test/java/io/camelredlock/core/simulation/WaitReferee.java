@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation;
 
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverPendingException;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.simulation.Figures.Figure;
+import io.camelredlock.core.spi.Metrics;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,13 +5,13 @@ import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static io.camelredlock.jedis.fixture.Engines.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.HeldLock;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.HeldLock;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.Engines;

@@ -7,19 +7,19 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.Admin;
 import io.camelredlock.core.ElectionListener;
-import io.camelredlock.core.HeldLock;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.LockList;
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.Marks;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.spi.Admin;
+import io.camelredlock.core.spi.HeldLock;
+import io.camelredlock.core.spi.LockList;
+import io.camelredlock.core.spi.Marks;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;

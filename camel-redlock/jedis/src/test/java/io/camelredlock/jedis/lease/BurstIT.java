@@ -4,9 +4,9 @@ package io.camelredlock.jedis.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.Metrics;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNodes;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.lease;
 
-import io.camelredlock.core.Scheduler;
+import io.camelredlock.core.spi.Scheduler;
 import io.camelredlock.jedis.internal.node.StandaloneThreads;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

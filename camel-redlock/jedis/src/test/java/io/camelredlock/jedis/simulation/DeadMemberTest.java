@@ -5,12 +5,12 @@ import static io.camelredlock.jedis.simulation.FailoverScene.MAX_TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.simulation.Figures.Figure;
 import io.camelredlock.core.simulation.MutedLog;
 import io.camelredlock.core.simulation.SchedulePlan;
 import io.camelredlock.core.simulation.Schedules;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;

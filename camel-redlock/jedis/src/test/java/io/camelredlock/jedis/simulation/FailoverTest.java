@@ -3,11 +3,11 @@ package io.camelredlock.jedis.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelWitness;
 import io.camelredlock.core.simulation.MutedLog;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
 import java.util.List;

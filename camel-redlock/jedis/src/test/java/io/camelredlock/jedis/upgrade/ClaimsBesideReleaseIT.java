@@ -6,10 +6,10 @@ import static io.camelredlock.jedis.fixture.Engines.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
-import io.camelredlock.core.HeldLock;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.HeldLock;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.claim.LongWork;

@@ -4,9 +4,9 @@ package io.camelredlock.jedis.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.HeldLock;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.HeldLock;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.Engines;

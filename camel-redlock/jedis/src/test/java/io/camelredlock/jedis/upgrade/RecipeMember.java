@@ -2,7 +2,6 @@
 package io.camelredlock.jedis.upgrade;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.Once;
 import io.camelredlock.core.recipes.Permits;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -24,7 +24,6 @@ final class RecipeMember {
 
     private final Redlock redlock;
     private final Once once;
-    private final Marks marks;
     private final Permits permits;
     private final Deque<Lease> held = new ArrayDeque<>();
     private Optional<Once.Claim> claim = Optional.empty();
@@ -32,7 +31,6 @@ final class RecipeMember {
     private RecipeMember(Redlock redlock) {
         this.redlock = redlock;
         this.once = new Once(redlock, "orders").timeout(TIMEOUT);
-        this.marks = redlock.marks("numbers", Duration.ofDays(1)).timeout(TIMEOUT);
         this.permits = new Permits(redlock, PERMITS);
     }
 
@@ -68,9 +66,15 @@ final class RecipeMember {
         return true;
     }
 
-    private long raise(long number) {
-        marks.write("latest", number);
-        return marks.read("latest").orElseThrow();
+    /** Calls the marks by name, because their class is no API and lies in another package in some releases. */
+    private long raise(long number) throws ReflectiveOperationException {
+        Object numbers = Redlock.class
+                .getMethod("marks", String.class, Duration.class)
+                .invoke(redlock, "numbers", Duration.ofDays(1));
+        Class<?> type = numbers.getClass();
+        Object marks = type.getMethod("timeout", Duration.class).invoke(numbers, TIMEOUT);
+        type.getMethod("write", String.class, long.class).invoke(marks, "latest", number);
+        return ((OptionalLong) type.getMethod("read", String.class).invoke(marks, "latest")).orElseThrow();
     }
 
     private boolean takePermit(Duration timeout) throws InterruptedException {

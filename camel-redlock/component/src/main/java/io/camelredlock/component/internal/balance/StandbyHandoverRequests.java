@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
-import io.camelredlock.core.Membership;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.spi.Membership;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;

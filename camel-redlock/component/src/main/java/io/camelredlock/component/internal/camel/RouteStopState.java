@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.camel;
 
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

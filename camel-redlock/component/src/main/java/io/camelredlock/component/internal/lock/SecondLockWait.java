@@ -3,7 +3,7 @@ package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.internal.work.HeldLocks;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.ThreadLocks;
+import io.camelredlock.core.spi.ThreadLocks;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;

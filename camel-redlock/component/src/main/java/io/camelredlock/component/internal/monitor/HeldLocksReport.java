@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
-import io.camelredlock.core.LeaseReport;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.spi.LeaseReport;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@
 package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.engine.FeatureCounters;
-import io.camelredlock.core.Metrics;
-import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
+import io.camelredlock.core.spi.Metrics;
+import io.camelredlock.core.spi.Pauses;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
-import io.camelredlock.core.Pause;
+import io.camelredlock.core.spi.Pause;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;

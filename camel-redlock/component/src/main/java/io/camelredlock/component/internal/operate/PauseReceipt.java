@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.operate;
 
-import io.camelredlock.core.Pause;
+import io.camelredlock.core.spi.Pause;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;

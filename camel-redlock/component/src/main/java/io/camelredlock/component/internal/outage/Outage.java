@@ -7,7 +7,7 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverPendingException;
-import io.camelredlock.core.Vote;
+import io.camelredlock.core.spi.Vote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

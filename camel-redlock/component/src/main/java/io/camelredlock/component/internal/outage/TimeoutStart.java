@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.outage;
 
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

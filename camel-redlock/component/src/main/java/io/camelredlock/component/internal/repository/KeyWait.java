@@ -2,9 +2,9 @@
 package io.camelredlock.component.internal.repository;
 
 import io.camelredlock.component.internal.monitor.SafeText;
-import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.spi.Marks;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

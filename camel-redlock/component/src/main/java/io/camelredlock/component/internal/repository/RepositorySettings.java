@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.repository;
 
-import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.Once;
+import io.camelredlock.core.spi.Marks;
 import java.time.Duration;
 
 /** The options of an idempotent repository. Durations are in milliseconds. */

@@ -4,7 +4,7 @@ package io.camelredlock.component.internal.work;
 import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.ThreadLocks;
+import io.camelredlock.core.spi.ThreadLocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

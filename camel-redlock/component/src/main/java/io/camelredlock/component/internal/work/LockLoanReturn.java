@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
-import io.camelredlock.core.ThreadLocks;
+import io.camelredlock.core.spi.ThreadLocks;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -3,7 +3,7 @@ package io.camelredlock.component.internal.operate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Pause;
+import io.camelredlock.core.spi.Pause;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;

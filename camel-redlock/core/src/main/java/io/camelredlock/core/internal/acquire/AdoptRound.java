@@ -1,17 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.Node;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.lease.HandoverTicket;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LeaseRegistry;
@@ -21,6 +15,12 @@ import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.ForcedRelease;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.config.LogEscaping;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.concurrent.FailureGuard;
 import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

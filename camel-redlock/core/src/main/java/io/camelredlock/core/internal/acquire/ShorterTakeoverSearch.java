@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.takeover.GrantTrust;
 import io.camelredlock.core.internal.takeover.TakeoverRule;
+import io.camelredlock.core.spi.Vote;
 import java.util.BitSet;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;

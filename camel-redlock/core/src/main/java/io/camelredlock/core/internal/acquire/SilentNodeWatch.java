@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Command;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.FailureGuard;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
@@ -12,6 +9,9 @@ import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.takeover.GrantTrust;
 import io.camelredlock.core.internal.time.ResettableTimer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.admin;
 
-import io.camelredlock.core.Token;
 import io.camelredlock.core.internal.config.Digests;
 import io.camelredlock.core.internal.config.LogEscaping;
+import io.camelredlock.core.spi.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Predicate;

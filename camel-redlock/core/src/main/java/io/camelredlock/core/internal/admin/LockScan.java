@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.admin;
 
-import io.camelredlock.core.Command;
-import io.camelredlock.core.HeldLock;
-import io.camelredlock.core.LockList;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.HeldLock;
+import io.camelredlock.core.spi.LockList;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

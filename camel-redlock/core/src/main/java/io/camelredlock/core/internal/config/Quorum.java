@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.config;
 
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeLists;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeLists;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;

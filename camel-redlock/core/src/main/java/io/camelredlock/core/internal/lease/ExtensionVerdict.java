@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.spi.Vote;
 import java.util.BitSet;
 
 /**

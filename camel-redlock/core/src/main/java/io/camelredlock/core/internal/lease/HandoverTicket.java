@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
-import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.internal.takeover.DataSetComparison;
+import io.camelredlock.core.spi.Incarnation;
+import io.camelredlock.core.spi.Token;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

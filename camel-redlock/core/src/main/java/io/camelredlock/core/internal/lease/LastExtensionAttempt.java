@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.lease;
 
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.spi.Vote;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.mark;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.MarkAction;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.round.NodeGroup;
@@ -15,6 +10,11 @@ import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.time.LeaseValidity;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.MarkAction;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.pause;
 
-import io.camelredlock.core.Pause;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.Pause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

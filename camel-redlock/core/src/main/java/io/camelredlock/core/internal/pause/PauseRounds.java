@@ -1,14 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.pause;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Ticker;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.concurrent.FailureGuard;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.concurrent.Waiting;
@@ -19,6 +13,12 @@ import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.internal.time.LeaseValidity;
 import io.camelredlock.core.internal.time.ResettableTimer;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Ticker;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

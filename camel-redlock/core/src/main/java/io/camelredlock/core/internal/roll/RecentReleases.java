@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.roll;
 
-import io.camelredlock.core.Command;
 import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.spi.Command;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

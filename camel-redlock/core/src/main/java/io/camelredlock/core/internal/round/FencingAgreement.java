@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.round;
 
-import io.camelredlock.core.Vote;
+import io.camelredlock.core.spi.Vote;
 import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;

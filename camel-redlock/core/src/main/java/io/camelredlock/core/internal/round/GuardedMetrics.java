@@ -2,10 +2,10 @@
 package io.camelredlock.core.internal.round;
 
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.TakeoverCause;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
+import io.camelredlock.core.spi.Metrics;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

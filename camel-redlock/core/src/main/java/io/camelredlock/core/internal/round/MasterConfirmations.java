@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.round;
 
-import io.camelredlock.core.Confirmation;
-import io.camelredlock.core.Evidence;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.takeover.GrantTrust;
 import io.camelredlock.core.internal.takeover.NodeHistories;
 import io.camelredlock.core.internal.takeover.TakeoverRule;
 import io.camelredlock.core.internal.time.SteadyClock;
+import io.camelredlock.core.spi.Confirmation;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Vote;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.round;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Ticker;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.config.ClockDriftMargins;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.time.LeaseValidity;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Ticker;
+import io.camelredlock.core.spi.Vote;
 import java.util.BitSet;
 import java.util.OptionalLong;
 

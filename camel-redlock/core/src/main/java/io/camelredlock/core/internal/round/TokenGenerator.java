@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.round;
 
-import io.camelredlock.core.Token;
+import io.camelredlock.core.spi.Token;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.takeover;
 
-import io.camelredlock.core.ClockSample;
+import io.camelredlock.core.spi.ClockSample;
 import java.util.ArrayList;
 import java.util.List;
 

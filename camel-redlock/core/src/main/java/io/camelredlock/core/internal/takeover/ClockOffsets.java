@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.takeover;
 
-import io.camelredlock.core.ClockSample;
+import io.camelredlock.core.spi.ClockSample;
 
 /**
  * Bounds the offset between a node's clock and ours, to detect a step that may have expired keys early (S-T4). Only

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.takeover;
 
-import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.spi.Incarnation;
 
 /**
  * Compares the identities that a node reports for its data, to tell whether it may have lost keys in between (S-T2). An

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.takeover;
 
-import io.camelredlock.core.ClockSample;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.time.SteadyClock;
+import io.camelredlock.core.spi.ClockSample;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicLongArray;
 

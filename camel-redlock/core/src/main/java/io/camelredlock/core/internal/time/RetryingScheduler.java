@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.time;
 
-import io.camelredlock.core.Scheduler;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Scheduler;
+import io.camelredlock.core.spi.Ticker;
 import java.util.Queue;
 import java.util.Timer;
 import java.util.concurrent.ConcurrentLinkedQueue;

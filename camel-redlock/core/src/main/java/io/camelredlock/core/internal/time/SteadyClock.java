@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.time;
 
-import io.camelredlock.core.ClockSample;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.ClockSample;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Ticker;
 
 /**
  * The time that has really passed, which alone may end a takeover wait. The {@link Ticker} can be ahead of it by steps

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.time;
 
-import io.camelredlock.core.Environment;
-import io.camelredlock.core.Scheduler;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Scheduler;
+import io.camelredlock.core.spi.Ticker;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.random.RandomGenerator;
 

@@ -3,17 +3,17 @@ package io.camelredlock.core.internal.acquire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Command;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,6 @@ package io.camelredlock.core.internal.acquire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
@@ -12,6 +11,7 @@ import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Environment;
-import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.internal.time.Timers;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.NodeLists;
 import java.util.Random;
 
 /** The nodes of a model, for tests of a part of the engine. */

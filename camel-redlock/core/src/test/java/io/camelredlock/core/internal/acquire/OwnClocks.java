@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.ClockSample;
-import io.camelredlock.core.Environment;
-import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Scheduler;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Ticker;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.ClockSample;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Scheduler;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

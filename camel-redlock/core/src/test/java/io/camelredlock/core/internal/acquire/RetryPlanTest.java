@@ -3,10 +3,10 @@ package io.camelredlock.core.internal.acquire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.spi.Answer;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

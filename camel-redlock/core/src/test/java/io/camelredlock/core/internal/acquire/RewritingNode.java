@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ForwardingNode;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeListener;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 

@@ -3,16 +3,16 @@ package io.camelredlock.core.internal.acquire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Command;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.TakeoverPendingException;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,10 +3,7 @@ package io.camelredlock.core.internal.acquire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Environment;
-import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Node;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
@@ -15,6 +12,9 @@ import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

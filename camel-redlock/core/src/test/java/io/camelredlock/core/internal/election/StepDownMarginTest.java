@@ -4,15 +4,15 @@ package io.camelredlock.core.internal.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

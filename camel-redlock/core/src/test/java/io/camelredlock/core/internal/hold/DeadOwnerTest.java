@@ -3,12 +3,12 @@ package io.camelredlock.core.internal.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Verb;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

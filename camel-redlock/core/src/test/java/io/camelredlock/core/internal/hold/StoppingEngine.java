@@ -4,13 +4,13 @@ package io.camelredlock.core.internal.hold;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.ThreadLocks;
-import io.camelredlock.core.Ticker;
 import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.ThreadLocks;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

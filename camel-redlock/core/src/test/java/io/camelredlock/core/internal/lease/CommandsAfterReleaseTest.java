@@ -3,20 +3,20 @@ package io.camelredlock.core.internal.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Node;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Ticker;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ForwardingNode;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.Ticker;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,6 @@ package io.camelredlock.core.internal.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Loss;
@@ -13,6 +12,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Environment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.camelredlock.core.internal.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.round.Votes;
+import io.camelredlock.core.spi.Answer;
 import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,16 +3,16 @@ package io.camelredlock.core.internal.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Ticker;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

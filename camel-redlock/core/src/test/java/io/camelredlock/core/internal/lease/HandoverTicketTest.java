@@ -4,12 +4,12 @@ package io.camelredlock.core.internal.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
 import io.camelredlock.core.internal.lease.HandoverTicket.Held;
 import io.camelredlock.core.internal.lease.HandoverTicket.Share;
 import io.camelredlock.core.internal.round.TokenGenerator;
+import io.camelredlock.core.spi.Incarnation;
+import io.camelredlock.core.spi.Token;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

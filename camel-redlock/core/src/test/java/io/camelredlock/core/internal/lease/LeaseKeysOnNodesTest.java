@@ -4,15 +4,15 @@ package io.camelredlock.core.internal.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.Incarnation;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.QuorumUnreachableException;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Incarnation;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -3,13 +3,8 @@ package io.camelredlock.core.internal.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Environment;
-import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Mandate;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
@@ -19,6 +14,11 @@ import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ForwardingNode;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Mandate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,22 +3,22 @@ package io.camelredlock.core.internal.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Call;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.internal.takeover.InfoLog;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Marks;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.camelredlock.core.internal.listener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.spi.Environment;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

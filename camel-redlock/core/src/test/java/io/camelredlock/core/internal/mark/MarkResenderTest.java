@@ -3,19 +3,19 @@ package io.camelredlock.core.internal.mark;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Command;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.MarkAction;
-import io.camelredlock.core.Marks;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Release;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.core.recipes.JobStatus;
 import io.camelredlock.core.recipes.Schedule;
 import io.camelredlock.core.recipes.ScheduledJob;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.MarkAction;
+import io.camelredlock.core.spi.Marks;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -8,9 +8,9 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

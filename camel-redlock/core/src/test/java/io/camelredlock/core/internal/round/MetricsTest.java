@@ -3,19 +3,19 @@ package io.camelredlock.core.internal.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Verb;
-import io.camelredlock.core.Vote;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Metrics;
+import io.camelredlock.core.spi.Verb;
+import io.camelredlock.core.spi.Vote;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -3,7 +3,6 @@ package io.camelredlock.core.internal.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
@@ -12,6 +11,7 @@ import io.camelredlock.core.Release;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
+import io.camelredlock.core.spi.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

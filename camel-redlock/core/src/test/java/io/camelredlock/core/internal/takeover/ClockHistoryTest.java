@@ -3,9 +3,9 @@ package io.camelredlock.core.internal.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.ClockSample;
-import io.camelredlock.core.Evidence;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.ClockSample;
+import io.camelredlock.core.spi.Evidence;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,14 +3,14 @@ package io.camelredlock.core.internal.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.round.NodeTrust;
 import io.camelredlock.core.model.ForwardingNode;
 import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeLists;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;

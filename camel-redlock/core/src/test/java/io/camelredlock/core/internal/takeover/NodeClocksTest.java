@@ -3,10 +3,10 @@ package io.camelredlock.core.internal.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.ClockSample;
-import io.camelredlock.core.Ticker;
 import io.camelredlock.core.internal.config.Quorum;
 import io.camelredlock.core.internal.time.SteadyClock;
+import io.camelredlock.core.spi.ClockSample;
+import io.camelredlock.core.spi.Ticker;
 import java.util.BitSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

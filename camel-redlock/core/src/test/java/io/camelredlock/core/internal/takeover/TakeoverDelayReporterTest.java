@@ -7,13 +7,13 @@ import static io.camelredlock.core.internal.takeover.TwoMembers.ms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.NodeReport;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

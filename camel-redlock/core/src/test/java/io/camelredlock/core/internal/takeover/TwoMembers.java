@@ -2,13 +2,13 @@
 package io.camelredlock.core.internal.takeover;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Metrics;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package io.camelredlock.core.internal.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Scheduler.Timer;
+import io.camelredlock.core.spi.Scheduler.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

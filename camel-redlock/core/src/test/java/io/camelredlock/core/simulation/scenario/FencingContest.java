@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation.scenario;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
@@ -12,6 +11,7 @@ import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.SecondRounds;
+import io.camelredlock.core.spi.Environment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

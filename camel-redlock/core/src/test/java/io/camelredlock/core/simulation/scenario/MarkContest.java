@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation.scenario;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Marks;
-import io.camelredlock.core.Metrics;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.internal.concurrent.FailureGuard;
@@ -12,6 +9,9 @@ import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Marks;
+import io.camelredlock.core.spi.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

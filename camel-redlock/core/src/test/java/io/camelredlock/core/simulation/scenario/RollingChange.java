@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.simulation.scenario;
 
-import io.camelredlock.core.Environment;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeLists;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
@@ -17,6 +14,9 @@ import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Figures;
 import io.camelredlock.core.simulation.Holding;
 import io.camelredlock.core.simulation.Referee;
+import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeLists;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.connection;
 
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Ticker;
 import io.camelredlock.jedis.JedisOptions;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.Node;
-import io.camelredlock.core.NodeListener;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Node;
+import io.camelredlock.core.spi.NodeListener;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Command;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

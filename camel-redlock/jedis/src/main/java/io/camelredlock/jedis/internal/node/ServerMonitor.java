@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.internal.connection.ConnectionFailureText;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;

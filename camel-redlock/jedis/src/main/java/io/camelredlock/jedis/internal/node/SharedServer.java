@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.node;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Outcome;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.internal.connection.ServerIdentities;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ package io.camelredlock.jedis.internal.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Ticker;
 import io.camelredlock.jedis.internal.connection.Backoff;
 import io.camelredlock.jedis.internal.connection.ConnectionFailureText;
 import io.camelredlock.jedis.internal.connection.Credentials;

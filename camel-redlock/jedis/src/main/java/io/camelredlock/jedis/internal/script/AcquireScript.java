@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
 import java.util.List;
 
 /**

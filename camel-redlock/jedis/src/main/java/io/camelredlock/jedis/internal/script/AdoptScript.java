@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Answer;
+import io.camelredlock.core.spi.Answer;
 import java.util.List;
 
 /**

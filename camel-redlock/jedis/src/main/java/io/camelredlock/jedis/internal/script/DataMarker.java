@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.spi.Incarnation;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

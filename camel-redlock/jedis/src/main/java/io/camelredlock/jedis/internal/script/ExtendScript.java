@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.Outcome;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Outcome;
 import java.util.List;
 
 /**

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.MarkAction;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.MarkAction;
+import io.camelredlock.core.spi.Outcome;
 import java.util.List;
 
 /**

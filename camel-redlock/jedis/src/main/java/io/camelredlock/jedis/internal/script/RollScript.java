@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Command;
 import java.util.List;
 import java.util.stream.Stream;
 

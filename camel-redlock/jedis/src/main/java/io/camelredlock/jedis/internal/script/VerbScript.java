@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Command;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@
 package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Ticker;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Outcome;
+import io.camelredlock.core.spi.Outcome;
 import io.camelredlock.jedis.internal.connection.ErrorReply.Concern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -7,13 +7,13 @@ import static io.camelredlock.jedis.fixture.Conversation.inspect;
 import static io.camelredlock.jedis.fixture.Conversation.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.CapturedLog;
-import io.camelredlock.core.Evidence;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Outcome;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;

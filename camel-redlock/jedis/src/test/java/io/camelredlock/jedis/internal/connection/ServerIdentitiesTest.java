@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Outcome;
+import io.camelredlock.core.spi.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

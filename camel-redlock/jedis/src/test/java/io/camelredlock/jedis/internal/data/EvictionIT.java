@@ -6,13 +6,13 @@ import static io.camelredlock.jedis.fixture.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.CapturedLog;
-import io.camelredlock.core.Evidence;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Outcome;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.PassiveSession;

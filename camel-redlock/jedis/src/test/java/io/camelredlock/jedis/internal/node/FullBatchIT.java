@@ -3,9 +3,9 @@ package io.camelredlock.jedis.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.ClockSample;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.ClockSample;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Ticker;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.RecordedBatch;

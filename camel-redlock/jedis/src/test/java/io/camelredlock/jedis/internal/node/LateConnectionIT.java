@@ -3,9 +3,9 @@ package io.camelredlock.jedis.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Outcome;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;

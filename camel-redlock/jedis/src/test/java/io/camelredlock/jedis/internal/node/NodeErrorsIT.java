@@ -6,11 +6,11 @@ import static io.camelredlock.jedis.fixture.Conversation.inspect;
 import static io.camelredlock.jedis.fixture.Conversation.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Call;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Call;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Ticker;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;

@@ -4,8 +4,8 @@ package io.camelredlock.jedis.internal.node;
 import static io.camelredlock.jedis.fixture.Conversation.acquire;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Call;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.Call;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;

@@ -3,9 +3,9 @@ package io.camelredlock.jedis.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Command;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.internal.node.PendingReleases.Pending;
 import java.time.Duration;

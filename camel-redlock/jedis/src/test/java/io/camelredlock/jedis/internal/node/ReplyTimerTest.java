@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Ticker;
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

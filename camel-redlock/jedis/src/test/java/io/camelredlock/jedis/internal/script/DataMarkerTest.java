@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Incarnation;
+import io.camelredlock.core.spi.Incarnation;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -10,14 +10,14 @@ import static io.camelredlock.jedis.fixture.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.camelredlock.core.Answer;
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNode;

@@ -7,12 +7,12 @@ import static io.camelredlock.jedis.fixture.Conversation.inspect;
 import static io.camelredlock.jedis.fixture.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.FullCache;

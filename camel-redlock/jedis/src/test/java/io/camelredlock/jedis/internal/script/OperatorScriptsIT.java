@@ -10,12 +10,12 @@ import static io.camelredlock.jedis.fixture.Conversation.release;
 import static io.camelredlock.jedis.fixture.Conversation.token;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
-import io.camelredlock.core.Outcome;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;

@@ -3,13 +3,13 @@ package io.camelredlock.jedis.internal.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Answer;
-import io.camelredlock.core.Command;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.Token;
-import io.camelredlock.core.Verb;
 import io.camelredlock.core.internal.pause.PauseLine;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.PassiveSession;
 import io.camelredlock.testkit.RedisNodes;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.core.Incarnation;
-import io.camelredlock.core.Mandate;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
@@ -10,6 +8,8 @@ import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelRoute;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.ModelTraces;
+import io.camelredlock.core.spi.Incarnation;
+import io.camelredlock.core.spi.Mandate;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.core.Mandate;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
@@ -9,6 +8,7 @@ import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelRoute;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.VirtualTime;
+import io.camelredlock.core.spi.Mandate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

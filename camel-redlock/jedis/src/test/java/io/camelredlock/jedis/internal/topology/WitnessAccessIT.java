@@ -10,9 +10,9 @@ import static io.camelredlock.jedis.internal.topology.Members.options;
 import static io.camelredlock.jedis.internal.topology.Members.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.Pauses;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.spi.Pauses;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.WireProtocol;
 import io.camelredlock.testkit.FaultProxy;

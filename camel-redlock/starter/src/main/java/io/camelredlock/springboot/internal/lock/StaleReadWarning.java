@@ -2,8 +2,8 @@
 package io.camelredlock.springboot.internal.lock;
 
 import io.camelredlock.core.Lease;
-import io.camelredlock.core.LeaseReport;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.spi.LeaseReport;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Collections;

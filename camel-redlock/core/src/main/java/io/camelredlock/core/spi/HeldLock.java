@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.Resource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

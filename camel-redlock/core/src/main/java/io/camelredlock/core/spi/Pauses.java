@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.RedlockClosedException;
+import io.camelredlock.core.Resource;
+import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.mark.MarkRetries;
@@ -44,7 +49,7 @@ public final class Pauses {
     private volatile @Nullable PauseRounds rounds;
     private boolean closed;
 
-    Pauses(
+    public Pauses(
             NodeGroup nodes,
             MarkRetries retries,
             UserCallbacks callbacks,
@@ -195,11 +200,13 @@ public final class Pauses {
         return Instant.ofEpochMilli(ticker.wallMillis());
     }
 
-    void poll() {
+    /** Reads the pauses from the nodes now, if anybody watches them. */
+    public void poll() {
         Optional.ofNullable(rounds).ifPresent(PauseRounds::poll);
     }
 
-    CompletableFuture<Void> close() {
+    /** Only the engine calls this, when it closes. */
+    public CompletableFuture<Void> close() {
         synchronized (this) {
             closed = true;
         }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
+import io.camelredlock.core.Takeover;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

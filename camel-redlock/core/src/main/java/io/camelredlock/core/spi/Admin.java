@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
+import io.camelredlock.core.ForcedRelease;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.acquire.AcquisitionStarter;
 import io.camelredlock.core.internal.acquire.ForceReleaseRound;
 import io.camelredlock.core.internal.admin.GrantIds;
@@ -25,7 +29,7 @@ public final class Admin {
     private final LeaseRegistry leases;
     private final AcquisitionStarter registry;
 
-    Admin(NodeGroup nodes, LeaseRegistry leases, AcquisitionStarter registry) {
+    public Admin(NodeGroup nodes, LeaseRegistry leases, AcquisitionStarter registry) {
         this.nodes = nodes;
         this.leases = leases;
         this.registry = registry;

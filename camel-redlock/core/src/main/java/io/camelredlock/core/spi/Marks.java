@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.hold.CallScopedLease;
@@ -41,7 +47,7 @@ public final class Marks {
     private final MarkNames names;
     private final Duration timeout;
 
-    Marks(MarkRounds rounds, MarkRetries retries, UserCallbacks callbacks, String name, Duration timeout) {
+    public Marks(MarkRounds rounds, MarkRetries retries, UserCallbacks callbacks, String name, Duration timeout) {
         OptionRules.atLeast("timeout", timeout, Duration.ZERO);
         this.rounds = rounds;
         this.retries = retries;

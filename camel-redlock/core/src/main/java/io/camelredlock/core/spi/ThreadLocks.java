@@ -1,6 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LeaseRequest;
+import io.camelredlock.core.LockTakenException;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.Work;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

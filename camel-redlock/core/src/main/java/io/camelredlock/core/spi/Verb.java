@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
+
+import io.camelredlock.core.Takeover;
 
 /** The operations of a node. Each is atomic. */
 public enum Verb {

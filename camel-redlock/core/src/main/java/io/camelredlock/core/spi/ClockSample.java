@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
 /**
  * One reading of a node's clock. The engine compares such readings to notice a clock that steps and expires keys early

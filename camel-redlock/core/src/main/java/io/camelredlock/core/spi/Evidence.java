@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
 /**
  * The state of a node's data and clock, as one reply shows it. The engine decides from it whether a new holder must

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
 /** The clocks of an engine. Thread-safe. */
 public interface Ticker {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.acquire.ReleaseNotifications;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.election.MemberTable;
@@ -66,7 +69,7 @@ public final class Membership {
     private boolean listening;
     private long refreshes;
 
-    Membership(NodeGroup nodes, UserCallbacks callbacks, ReleaseNotifications notifications) {
+    public Membership(NodeGroup nodes, UserCallbacks callbacks, ReleaseNotifications notifications) {
         this(nodes, callbacks, notifications, Resource.MEMBERS);
     }
 
@@ -196,7 +199,8 @@ public final class Membership {
         });
     }
 
-    CompletableFuture<Void> close() {
+    /** Only the engine calls this, when it closes. */
+    public CompletableFuture<Void> close() {
         serial.run(() -> {
             closed = true;
             watchers.clear();

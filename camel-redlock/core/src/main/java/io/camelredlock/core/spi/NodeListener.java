@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
+
+import io.camelredlock.core.Resource;
 
 /** Receives the notifications of a node, on the node's threads. Its methods must return at once. */
 public interface NodeListener {

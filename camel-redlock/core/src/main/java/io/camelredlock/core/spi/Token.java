@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
 
 /**
  * The unguessable value that names the holder on the nodes: 128 random bits, new for every attempt (S-A1, S-N1).

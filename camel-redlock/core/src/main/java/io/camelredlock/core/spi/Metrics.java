@@ -1,5 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core;
+package io.camelredlock.core.spi;
+
+import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.Loss;
+import io.camelredlock.core.Redlock;
+import io.camelredlock.core.TakeoverCause;
+import io.camelredlock.core.TakeoverPendingException;
 
 /**
  * Receives the measurements of an engine. Override the methods that you need.
