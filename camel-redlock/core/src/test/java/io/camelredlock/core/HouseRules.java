@@ -159,7 +159,7 @@ public final class HouseRules {
 
         @Override
         public boolean includes(Location location) {
-            return !location.contains("/test-classes/") && !location.contains("-tests.jar");
+            return !location.contains("/test-classes") && !location.contains("-tests.jar");
         }
     }
 
