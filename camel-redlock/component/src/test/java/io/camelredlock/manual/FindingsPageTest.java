@@ -15,10 +15,11 @@ final class FindingsPageTest {
     private static final List<String> IDS =
             Stream.of(FindingId.values()).map(FindingId::toString).toList();
 
+    /** Ids with the same fix share their text. */
     @Test
     void eachIdHasOneSectionWithAHarmAndAFix() {
         assertThat(ManualPage.of("src-docs/reference/findings.md")
-                        .find("(?m)^### `(.+)`\\n\\n(?:.+\\n)+\\n\\*\\*Fix:\\*\\* "))
+                        .find("(?m)^### `(.+)`(?=(?:\\n\\n### .+)*\\n\\n(?:[^#\\n].*\\n)+\\n\\*\\*Fix:\\*\\* )"))
                 .containsExactlyInAnyOrderElementsOf(IDS);
     }
 
