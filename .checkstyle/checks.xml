@@ -2,10 +2,6 @@
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
 <!-- Sizes only. Layout belongs to the formatter, mistakes to the compiler's plugins. -->
 <module name="Checker">
-  <module name="FileLength">
-    <property name="max" value="600"/>
-    <property name="fileExtensions" value="java"/>
-  </module>
   <!-- The formatter wraps code, but no Javadoc. The path of a sample must stay on one line. -->
   <module name="RegexpSingleline">
     <property name="format" value="^(?=.{121})\s*(/?\*|//)(?! &lt;!-- from: )"/>

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Predicate;
 import org.apache.camel.CamelContext;
 import org.apache.camel.cluster.CamelClusterView;
 import org.apache.camel.impl.DefaultCamelContext;
@@ -30,7 +29,6 @@ final class BalancedMembers implements AutoCloseable {
         }
     }
 
-    private final LongAdder gained = new LongAdder();
     private final LongAdder expired = new LongAdder();
     private final List<Member> members = new ArrayList<>();
     private final RedisNodes redis;
@@ -56,7 +54,6 @@ final class BalancedMembers implements AutoCloseable {
             @Override
             public void notify(CamelEvent event) {
                 if (event instanceof RedlockClusterEvent change) {
-                    gained.add(change.getKind() == RedlockClusterEvent.Kind.GAINED ? 1 : 0);
                     expired.add(change.getDetail().startsWith("EXPIRED") ? 1 : 0);
                 }
             }
@@ -71,13 +68,8 @@ final class BalancedMembers implements AutoCloseable {
 
     /** Returns the milliseconds until every namespace has a leader and, with balancing, every member its share. */
     double settle() throws InterruptedException {
-        return await(loads -> loads.getSum() == namespaces && (!balance || loads.getMax() - loads.getMin() <= 1));
-    }
-
-    /** Returns the milliseconds until the numbers of namespaces that the members lead meet the condition. */
-    double await(Predicate<IntSummaryStatistics> condition) throws InterruptedException {
         long start = System.nanoTime();
-        for (IntSummaryStatistics loads = loads(); !condition.test(loads); loads = loads()) {
+        for (IntSummaryStatistics loads = loads(); !isSettled(loads); loads = loads()) {
             if (System.nanoTime() - start > PATIENCE.toNanos()) {
                 throw new IllegalStateException(namespaces + " namespaces have not settled: " + loads);
             }
@@ -86,13 +78,12 @@ final class BalancedMembers implements AutoCloseable {
         return (System.nanoTime() - start) / 1e6;
     }
 
-    IntSummaryStatistics loads() {
-        return members.stream().mapToInt(Member::load).summaryStatistics();
+    private boolean isSettled(IntSummaryStatistics loads) {
+        return loads.getSum() == namespaces && (!balance || loads.getMax() - loads.getMin() <= 1);
     }
 
-    /** How often a member has become a leader. */
-    long gains() {
-        return gained.sum();
+    IntSummaryStatistics loads() {
+        return members.stream().mapToInt(Member::load).summaryStatistics();
     }
 
     long expiredLeases() {

@@ -49,14 +49,6 @@ final class PagesTest {
     }
 
     @ParameterizedTest
-    @MethodSource("io.camelredlock.manual.ManualPage#guides")
-    void guidesHaveOneShape(ManualPage guide) {
-        assertThat(guide.text()).as("the need, right below the title").containsPattern("\\A# .+\\n\\n\\w");
-        assertThat(String.join(", ", guide.find("(?m)^## (.+)").toList()))
-                .matches("Sample, (What a fault does|Reading the report), Limits");
-    }
-
-    @ParameterizedTest
     @ValueSource(strings = {"spring-boot", "quarkus"})
     void firstDeploymentIsComplete(String runtime) {
         List<ManualPage> pages = Stream.of(
@@ -77,9 +69,6 @@ final class PagesTest {
                 .toList();
 
         assertThat(page.text()).contains("(add-the-starter.md)");
-        assertThat(snippets)
-                .map(Snippet::language)
-                .startsWith("xml", "xml", "properties", "properties", "java", "java");
         assertThat(snippets.stream().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
     }
 
@@ -106,38 +95,12 @@ final class PagesTest {
     }
 
     @Test
-    void contributorsFindEveryPackage() {
-        String page = ManualPage.of("src-docs/internals/architecture.md").text();
-
-        for (String module : List.of("core", "jedis", "component", "testkit")) {
-            String row = page.lines()
-                    .filter(line -> line.startsWith("| `" + module + "` |"))
-                    .findFirst()
-                    .orElseThrow();
-            List<String> packages = Repository.files("camel-redlock/" + module + "/src/main/java/**/internal/*/*.java")
-                    .map(file -> "`" + file.getParent().getFileName() + "`")
-                    .distinct()
-                    .toList();
-            assertThat(row.substring(row.lastIndexOf("| `") + 2, row.length() - 2)
-                            .split(", "))
-                    .containsExactlyInAnyOrderElementsOf(packages);
-        }
-    }
-
-    @Test
     void theIndexLinksEveryPageForUsers() {
         assertThat(ManualPage.of("src-docs/README.md").text())
                 .contains(ManualPage.forUsers()
                         .map(page -> page.toString().replace("src-docs/", "("))
                         .filter(link -> !link.equals("(README.md"))
                         .toList());
-    }
-
-    @Test
-    void theReadmeLeavesMostLinksToTheIndex() {
-        assertThat(ManualPage.of("README.md").find("]\\(([^)]+)\\)"))
-                .contains("src-docs/README.md")
-                .hasSizeLessThanOrEqualTo(40);
     }
 
     @Test

@@ -3,11 +3,9 @@ package io.camelredlock.core.recipes;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.spi.Pause;
-import io.camelredlock.core.spi.Pauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -16,7 +14,6 @@ import java.util.concurrent.CompletionStage;
  */
 final class JobPause {
 
-    private final Optional<Pauses> pauses;
     private final Redlock redlock;
     private final String name;
     private final Schedule schedule;
@@ -24,22 +21,21 @@ final class JobPause {
     private volatile boolean canFire = true; // A scheduler may fire before its adapter has begun to watch.
 
     JobPause(Redlock redlock, String name, Schedule schedule) {
-        this.pauses = Optional.ofNullable(redlock.pauses()); // An application's mock of the engine has none.
         this.redlock = redlock;
         this.name = name;
         this.schedule = schedule;
     }
 
     CompletionStage<Void> read(Duration timeout) {
-        return pauses.map(all -> all.refresh(timeout)).orElseGet(() -> CompletableFuture.completedFuture(null));
+        return redlock.pauses().refresh(timeout);
     }
 
     boolean isUnknown() {
-        return pauses.filter(Pauses::isStale).isPresent();
+        return redlock.pauses().isStale();
     }
 
     boolean holds() {
-        return pauses.flatMap(all -> all.of(name)).isPresent();
+        return redlock.pauses().of(name).isPresent();
     }
 
     /** Records whether this member can fire a tick for {@code runAgain}. */
@@ -86,6 +82,6 @@ final class JobPause {
     }
 
     private Optional<Pause> latest() {
-        return pauses.flatMap(all -> all.latest(name));
+        return redlock.pauses().latest(name);
     }
 }

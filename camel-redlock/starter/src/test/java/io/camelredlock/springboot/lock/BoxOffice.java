@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -35,9 +34,7 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
-import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -120,17 +117,11 @@ final class BoxOffice implements AutoCloseable {
         }
 
         @WithLock("concert-#{#id}")
-        @Transactional(propagation = Propagation.REQUIRES_NEW)
-        public void sellApart(long id, Runnable work) {
-            work.run();
-        }
-
-        @WithLock("concert-#{#id}")
         public void locked(long id, Runnable work) {
             work.run();
         }
 
-        @WithLock(value = "concert-#{#id}", timeout = "4s")
+        @WithLock(value = "concert-#{#id}", timeout = "100ms")
         @Transactional
         public void sellSoon(long id, Runnable work) {
             work.run();
@@ -146,10 +137,9 @@ final class BoxOffice implements AutoCloseable {
     @EnableTransactionManagement(proxyTargetClass = true)
     static class Transactions {}
 
-    BoxOffice(Consumer<HikariDataSource> settings) {
+    BoxOffice() {
         pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID() + ";LOCK_TIMEOUT=" + PATIENCE.toMillis());
         pool.setConnectionTimeout(PATIENCE.toMillis());
-        settings.accept(pool);
         factory = factory(pool, Map.of("hibernate.hbm2ddl.auto", "create"));
         entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
         manager = new JpaTransactionManager(factory);
@@ -171,14 +161,10 @@ final class BoxOffice implements AutoCloseable {
     }
 
     Sales newApplication() {
-        return newApplication(manager);
-    }
-
-    Sales newApplication(PlatformTransactionManager transactions) {
         AnnotationConfigApplicationContext spring = new AnnotationConfigApplicationContext();
         applications.add(spring);
         spring.getBeanFactory().registerSingleton("engine", redlock);
-        spring.getBeanFactory().registerSingleton("transactionManager", transactions);
+        spring.getBeanFactory().registerSingleton("transactionManager", manager);
         spring.register(Transactions.class, Sales.class);
         spring.register(ClassUtils.resolveClassName(
                 "io.camelredlock.springboot.internal.lock.WithLockAutoConfiguration", null));

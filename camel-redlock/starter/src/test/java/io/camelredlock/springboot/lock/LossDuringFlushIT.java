@@ -31,7 +31,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class LossDuringFlushIT {
 
-    private final BoxOffice office = new BoxOffice(pool -> {});
+    private final BoxOffice office = new BoxOffice();
     private final Sales sales = office.newApplication();
     private long id;
 

@@ -2,7 +2,9 @@
 package io.camelredlock.springboot.lock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.camelredlock.core.LockTakenException;
 import io.camelredlock.springboot.lock.BoxOffice.Concert;
 import io.camelredlock.springboot.lock.BoxOffice.Sales;
 import io.camelredlock.springboot.lock.BoxOffice.Tour;
@@ -31,7 +33,7 @@ final class StaleEntityIT {
 
     private static final String WARNING = "has changed an entity that was loaded before the lock";
 
-    private final BoxOffice office = new BoxOffice(pool -> {});
+    private final BoxOffice office = new BoxOffice();
     private Sales sales;
     private long id;
 
@@ -234,6 +236,23 @@ final class StaleEntityIT {
             long before = BoxOffice.Hall.READS.get();
             sales.locked(id, () -> {});
             assertThat(BoxOffice.Hall.READS.get() - before).isBetween(1L, 2000L - 1);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request", "transaction"})
+    void aCallerThatKeepsItsConnectionLearnsOfItWhenItGivesUp(String caller) {
+        Runnable wait = () -> sales.sellSoon(id, () -> {});
+
+        sales.sell(id, () -> {
+            assertThatThrownBy(Shop.elsewhere(wait)::join).cause().hasMessageNotContaining("open-in-view");
+            assertThatThrownBy(Shop.elsewhere(() -> in(caller, () -> {
+                        office.find(id);
+                        wait.run();
+                    }))::join)
+                    .cause()
+                    .isInstanceOf(LockTakenException.class)
+                    .hasMessageContaining("open-in-view");
         });
     }
 }

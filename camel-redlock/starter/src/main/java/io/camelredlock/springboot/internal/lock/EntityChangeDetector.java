@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * array for that state, and a refresh gives the entity a new entry. So the old entry and its old array are all the
  * memory that we need.
  */
-final class EntityChangeDetector implements ThreadDatabaseResources.Entity {
+final class EntityChangeDetector implements LoadedEntity {
 
     private static final int NOT_LOADED = -1;
 
@@ -51,7 +51,7 @@ final class EntityChangeDetector implements ThreadDatabaseResources.Entity {
      * Empty for an entity that is uninitialised, new or read-only, that has a version, or whose row the transaction has
      * locked.
      */
-    static Optional<ThreadDatabaseResources.Entity> ifUnprotected(PersistenceContext context, @Nullable Object entity) {
+    static Optional<LoadedEntity> ifUnprotected(PersistenceContext context, @Nullable Object entity) {
         EntityEntry entry = entity == null ? null : context.getEntry(entity);
         if (entity == null || entry == null || entry.getStatus() != Status.MANAGED || entry.getLoadedState() == null) {
             return Optional.empty();

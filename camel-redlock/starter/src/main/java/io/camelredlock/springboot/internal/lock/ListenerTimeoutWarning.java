@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
+import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Takeover;
@@ -108,7 +109,7 @@ final class ListenerTimeoutWarning {
                             + " This warning appears only once for each method.",
                     method,
                     route.get(),
-                    LockedMethod.text(timeout),
+                    Durations.text(timeout),
                     occasion,
                     wait.toSeconds() + 1,
                     method.permits() == 1
@@ -121,7 +122,7 @@ final class ListenerTimeoutWarning {
                             + " the method a longer timeout than that, and let the listener's error handler repeat a RedlockException"
                             + " without a limit. This warning appears only once for each method.",
                     method,
-                    LockedMethod.text(timeout),
+                    Durations.text(timeout),
                     occasion,
                     wait.toSeconds() + 1);
         }

@@ -3,7 +3,7 @@ package io.camelredlock.springboot.internal.lock;
 
 import io.camelredlock.core.spi.ThreadLocks;
 import java.util.function.Consumer;
-import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.core.Ordered;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
@@ -24,48 +24,13 @@ final class SpringTransactionHost implements ThreadLocks.Host {
                 && !TransactionSynchronizationManager.isCurrentTransactionReadOnly();
     }
 
+    /** Ends before the application's listeners, which may wait for another thread that needs the lock. */
     @Override
     public boolean joinTransaction(Runnable beforeCommit, Consumer<Boolean> atEnd) {
-        return isInTransaction() && new Participant(beforeCommit, atEnd).register();
-    }
-
-    /** The JVM loads this class only if the application has spring-tx. */
-    private static final class Participant implements TransactionSynchronization {
-
-        private final Runnable check;
-        private final Consumer<Boolean> atEnd;
-        private boolean hasEnded;
-
-        Participant(Runnable check, Consumer<Boolean> atEnd) {
-            this.check = check;
-            this.atEnd = atEnd;
+        boolean joins = isInTransaction();
+        if (joins) {
+            new TransactionParticipant(Ordered.HIGHEST_PRECEDENCE, beforeCommit, atEnd).register();
         }
-
-        boolean register() {
-            TransactionSynchronizationManager.registerSynchronization(this);
-            return true;
-        }
-
-        /** Ends before the application's listeners, which may wait for another thread that needs the lock. */
-        @Override
-        public int getOrder() {
-            return HIGHEST_PRECEDENCE;
-        }
-
-        @Override
-        public void beforeCommit(boolean readOnly) {
-            check.run();
-            ThreadDatabaseResources.afterFlush(() -> {
-                if (!hasEnded) { // A session of another transaction manager commits later, without this lease.
-                    check.run();
-                }
-            });
-        }
-
-        @Override
-        public void afterCompletion(int status) {
-            hasEnded = true;
-            atEnd.accept(status == STATUS_COMMITTED);
-        }
+        return joins;
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
+import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.core.RedlockOptions;
 import java.time.Duration;
 import java.util.List;
@@ -19,9 +20,9 @@ record StartFailureAdvice(ListableBeanFactory beans, Environment environment) {
 
     /** A longer {@code ttl} is safe in one rolling update, whereas a new {@code maxTtl} is not. */
     String allow(Duration ttl, RedlockOptions options) {
-        String value = LockedMethod.text(ttl);
+        String value = Durations.text(ttl);
         String problem = "ttl is " + value + ", but the engine allows at most "
-                + LockedMethod.text(options.shortestMaxTtl())
+                + Durations.text(options.shortestMaxTtl())
                 + ". The engine extends the lock while the method runs, so you can usually remove ttl. Otherwise ";
         if (options.mixedTtl() && ttl.compareTo(RedlockOptions.LONGEST_MIXED_TTL) <= 0) {
             return problem + "set " + option("ttl", "ttl", value) + ".";

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot.internal.lock;
+
+/** An entity of Hibernate as it was when we looked. This type names no class of Hibernate, which may be absent. */
+interface LoadedEntity {
+
+    String name();
+
+    /** Identifies this load of the entity. It stays the same object until the application loads the entity anew. */
+    Object load();
+
+    /** Returns whether the application has changed the entity since we looked, without refreshing it first. */
+    boolean hasChanged();
+}
