@@ -9,6 +9,7 @@ spec:
   strategy:
     rollingUpdate:
       maxSurge: 1
+      # A rolling update starts a successor before it stops the leader.
       maxUnavailable: 0
   selector:
     matchLabels:
@@ -18,7 +19,7 @@ spec:
       labels:
         app: orders
     spec:
-      # More than the 45 s that Camel gives to exchanges in flight.
+      # More than the 45 s that Camel gives to exchanges in flight. Killing a leader costs up to one ttl.
       terminationGracePeriodSeconds: 60
       containers:
         - name: orders

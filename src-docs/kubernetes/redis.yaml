@@ -4,7 +4,9 @@ kind: Service
 metadata:
   name: redis
 spec:
+  # Gives each pod its own address. A shared one would reach a different server on each connection.
   clusterIP: None
+  # Members find a pod by name during its readiness delay.
   publishNotReadyAddresses: true
   selector:
     app: redis
@@ -27,7 +29,7 @@ spec:
       labels:
         app: redis
     spec:
-      # Never two on one machine.
+      # Never two on one machine, so that its failure does not take the majority.
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -46,6 +48,7 @@ spec:
             - containerPort: 6379
           readinessProbe:
             # The next pod restarts only when members have found this one and locks no longer depend on what it lost.
+            # minReadySeconds would not do: drains ignore it, and so do most Kubernetes releases with Parallel.
             initialDelaySeconds: 90
             exec:
               command: ["redis-cli", "ping"]
@@ -64,6 +67,7 @@ kind: PodDisruptionBudget
 metadata:
   name: redis
 spec:
+  # Drains never take the majority.
   maxUnavailable: 1
   selector:
     matchLabels:

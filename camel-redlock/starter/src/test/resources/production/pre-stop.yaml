@@ -1,3 +1,5 @@
+# Raise terminationGracePeriodSeconds to 95. The image needs curl.
+# For a login, mount a Secret as ~/.netrc, with the machine localhost.
 lifecycle:
   preStop:
     exec:

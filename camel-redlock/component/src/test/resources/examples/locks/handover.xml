@@ -7,7 +7,7 @@
     <to uri="jms:pack"/>
   </route>
   <route id="pack">
-    <from uri="jms:pack?transacted=true"/>
+    <from uri="jms:pack?transacted=true&amp;lazyCreateTransactionManager=false"/>
     <to uri="redlock:parcels?lockName=parcel-${header.parcel}&amp;operation=adoptOrAcquire"/>
     <filter>
       <simple>${header.CamelRedlockAdopted} == true || ${bean:parcels.isUnpacked} == true</simple>

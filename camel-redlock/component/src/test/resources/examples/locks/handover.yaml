@@ -10,7 +10,7 @@
 - route:
     id: pack
     from:
-      uri: "jms:pack?transacted=true"
+      uri: "jms:pack?transacted=true&lazyCreateTransactionManager=false"
       steps:
         - to: "redlock:parcels?lockName=parcel-${header.parcel}&operation=adoptOrAcquire"
         - filter:

@@ -1,10 +1,5 @@
-- beans:
-    - name: leadership
-      type: io.camelredlock.component.RedlockLeadershipPolicy
-
 - route:
     id: orders
-    routePolicy: leadership
     from:
       uri: "master:orders:file:{{inbox}}/orders?move=done&initialDelay=0"
       steps:
@@ -12,7 +7,6 @@
 
 - route:
     id: returns
-    routePolicy: leadership
     from:
       uri: "master:returns:file:{{inbox}}/returns?move=done&initialDelay=0"
       steps:
@@ -20,7 +14,6 @@
 
 - route:
     id: stock
-    routePolicy: leadership
     from:
       uri: "master:stock:timer:stock?period=1000&delay=0"
       steps:

@@ -31,7 +31,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * Loads each route as a page prints it, without Redis or a broker. It has no finding, or its page acknowledges that.
  */
 @Tag("slow")
-@Tag("before-camel-4.22") // the pages spell routePolicy in YAML as the earlier releases do
 @Execution(ExecutionMode.SAME_THREAD) // the samples' Quartz schedulers have one name
 final class ManualRoutesTest {
 

@@ -8,7 +8,7 @@ public class QueuedOrdersRoute extends RouteBuilder {
 
     @Override
     public void configure() {
-        from("jms:orders?transacted=true")
+        from("jms:orders?transacted=true&lazyCreateTransactionManager=false")
                 .to("redlock:orders?lockName=order-${header.orderId}")
                 .to("bean:orders");
     }

@@ -94,7 +94,7 @@ enum LockExamples {
                     .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=handover")
                     .to("jms:pack");
 
-            from("jms:pack?transacted=true")
+            from("jms:pack?transacted=true&lazyCreateTransactionManager=false")
                     .to("redlock:parcels?lockName=parcel-${header.parcel}&operation=adoptOrAcquire")
                     .filter(simple("${header.CamelRedlockAdopted} == true || ${bean:parcels.isUnpacked} == true"))
                     .to("bean:work");

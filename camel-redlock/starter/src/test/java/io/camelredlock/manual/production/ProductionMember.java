@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.manual.production;
 
-import io.camelredlock.component.RedlockConstants;
-import java.io.IOException;
+import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockClusterView;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,25 +42,36 @@ public class ProductionMember {
 
         private static final long WORK_MILLIS = 700;
 
-        public void importOrder(Exchange exchange) throws IOException, InterruptedException {
+        public void importOrder(Exchange exchange) throws Exception {
             work(exchange);
         }
 
-        public void importReturn(Exchange exchange) throws IOException, InterruptedException {
+        public void importReturn(Exchange exchange) throws Exception {
             work(exchange);
         }
 
-        public void updateStock(Exchange exchange) throws IOException, InterruptedException {
+        public void updateStock(Exchange exchange) throws Exception {
             work(exchange);
         }
 
-        private void work(Exchange exchange) throws IOException, InterruptedException {
+        private void work(Exchange exchange) throws Exception {
             Path ledger = ledgers.resolve(exchange.getFromRouteId());
-            String work = member + " " + exchange.getProperty(RedlockConstants.FENCING_TOKEN) + " "
+            String work = member + " " + termOf(exchange) + " "
                     + exchange.getMessage().getHeader(Exchange.FILE_NAME, "tick") + "\n";
             Files.writeString(ledger, "begin " + work, StandardOpenOption.APPEND);
             Thread.sleep(WORK_MILLIS);
             Files.writeString(ledger, "end " + work, StandardOpenOption.APPEND);
+        }
+
+        /** Returns the fencing token of the leadership. Each route has the name of its namespace. */
+        private static long termOf(Exchange exchange) throws Exception {
+            RedlockClusterService cluster = exchange.getContext().hasService(RedlockClusterService.class);
+            RedlockClusterView view = (RedlockClusterView) cluster.getView(exchange.getFromRouteId());
+            try {
+                return view.fencingToken().orElseThrow();
+            } finally {
+                cluster.releaseView(view);
+            }
         }
     }
 }
