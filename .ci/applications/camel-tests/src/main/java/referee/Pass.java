@@ -19,4 +19,9 @@ enum Pass {
     boolean hasFeature() {
         return this != BARE && this != IDLE;
     }
+
+    /** A route with a lock step or a permit step refuses to start if its context pools its exchanges. */
+    boolean canRun(String testClass) {
+        return !testClass.contains("PooledExchange") || (this != LOCK && this != PERMIT);
+    }
 }

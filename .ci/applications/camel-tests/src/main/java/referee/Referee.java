@@ -115,7 +115,7 @@ public final class Referee {
     }
 
     private boolean judge(List<String> classes) throws Exception {
-        List<Finding> first = run(pass, classes, 24);
+        List<Finding> first = run(pass, classes.stream().filter(pass::canRun).toList(), 24);
         faults.addAll(confirmed(
                 first.stream().filter(found -> found.isSuspectIn(pass)).toList()));
         Map<Finding.Kind, Integer> counts = new TreeMap<>();
