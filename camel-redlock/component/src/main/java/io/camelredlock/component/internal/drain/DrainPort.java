@@ -17,7 +17,7 @@ public interface DrainPort {
     void abandon();
 
     /** Says why the term ends, for the log. */
-    default String describe(LeadershipDrain.Reason reason) {
+    default String describe(DrainReason reason) {
         return reason.text;
     }
 

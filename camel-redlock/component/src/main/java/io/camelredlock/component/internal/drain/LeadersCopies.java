@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.drain;
 
+import io.camelredlock.component.internal.camel.ContextPlugins;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import java.util.Collection;
 import java.util.Map;
@@ -24,15 +25,9 @@ public final class LeadersCopies extends LifecycleStrategySupport {
     private LeadersCopies() {}
 
     /** Returns the one instance of the context, which knows the routes that start after the first call. */
-    public static synchronized LeadersCopies of(CamelContext context) {
-        LeadersCopies copies = context.getCamelContextExtension().getContextPlugin(LeadersCopies.class);
-        if (copies == null) {
-            copies = new LeadersCopies();
-            context.getCamelContextExtension().addContextPlugin(LeadersCopies.class, copies);
-            context.addLifecycleStrategy(copies);
-        }
-        return copies;
-    }
+    public static LeadersCopies of(CamelContext context) {
+return ContextPlugins.once(context, LeadersCopies.class, LeadersCopies::new);
+}
 
     /**
      * Counts a step of the copy until the returned callback has run.

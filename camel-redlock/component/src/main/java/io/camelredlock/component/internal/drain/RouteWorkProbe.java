@@ -4,6 +4,9 @@ package io.camelredlock.component.internal.drain;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.drain.RouteWorkSnapshot.Activity;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.ServiceStatus;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
-final class RouteWorkProbe {
+public final class RouteWorkProbe {
 
     /** When the consumer of a route counts as closed. */
     private enum Input {
@@ -74,7 +77,28 @@ final class RouteWorkProbe {
         return new RouteWorkProbe(route, RouteNamespaces.stopsWithLeadership(route) ? Input.FOLLOWING : Input.ANY);
     }
 
-    /** Whether an exchange of the route runs a step or a completion. */
+    /**
+     * Returns a source of readings for some routes of a namespace, while an exchange hangs in another route. Each
+     * reading takes new probes, because a probe that has seen work in a stopped route takes every exchange of the
+     * context for that work. Only a route that Camel has removed keeps its probe. A reading may block.
+     */
+    public static Supplier<RouteWorkSnapshot> watch(List<Route> routes) {
+        Map<Route, RouteWorkProbe> probes = new ConcurrentHashMap<>();
+        routes.forEach(route -> probes.put(route, losing(route)));
+        return () -> {
+            probes.replaceAll(
+                    (route, last) -> route.equals(route.getCamelContext().getRoute(route.getRouteId()))
+                            ? losing(route)
+                            : last);
+            return readAll(List.copyOf(probes.values()));
+        };
+    }
+
+    static RouteWorkSnapshot readAll(List<RouteWorkProbe> routes) {
+        return routes.stream().map(RouteWorkProbe::read).reduce(RouteWorkSnapshot.QUIET, RouteWorkSnapshot::and);
+    }
+
+/** Whether an exchange of the route runs a step or a completion. */
     static boolean isBusy(Route route) {
         return route.getCamelContext().getInflightRepository().size(route.getRouteId()) > 0
                 || RunningCompletions.count(route) > 0;

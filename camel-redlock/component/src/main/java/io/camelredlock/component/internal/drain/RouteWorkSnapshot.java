@@ -30,27 +30,6 @@ public record RouteWorkSnapshot(Activity activity, List<String> waitsFor) {
 
     private static final int MOST_NAMED = 5;
 
-    /**
-     * Returns a source of readings for some routes of a namespace, while an exchange hangs in another route. Each
-     * reading takes new probes, because a probe that has seen work in a stopped route takes every exchange of the
-     * context for that work. Only a route that Camel has removed keeps its probe. A reading may block.
-     */
-    public static Supplier<RouteWorkSnapshot> watch(List<Route> routes) {
-        Map<Route, RouteWorkProbe> probes = new ConcurrentHashMap<>();
-        routes.forEach(route -> probes.put(route, RouteWorkProbe.losing(route)));
-        return () -> {
-            probes.replaceAll(
-                    (route, last) -> route.equals(route.getCamelContext().getRoute(route.getRouteId()))
-                            ? RouteWorkProbe.losing(route)
-                            : last);
-            return of(List.copyOf(probes.values()));
-        };
-    }
-
-    static RouteWorkSnapshot of(List<RouteWorkProbe> routes) {
-        return routes.stream().map(RouteWorkProbe::read).reduce(QUIET, RouteWorkSnapshot::and);
-    }
-
     RouteWorkSnapshot and(RouteWorkSnapshot other) {
         return other.activity == Activity.QUIET
                 ? this

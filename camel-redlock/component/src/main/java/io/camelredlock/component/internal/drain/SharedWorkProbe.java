@@ -28,7 +28,7 @@ final class SharedWorkProbe {
     RouteWorkSnapshot after(@Nullable RouteWorkSnapshot previous) {
         RouteWorkSnapshot reading = latest;
         if (reading == null || reading == previous) {
-            reading = RouteWorkSnapshot.of(routes);
+            reading = RouteWorkProbe.readAll(routes);
             latest = reading;
         }
         return reading;

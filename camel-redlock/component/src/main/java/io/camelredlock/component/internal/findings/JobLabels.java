@@ -39,7 +39,7 @@ public final class JobLabels {
 
     private static Optional<String> labelOf(Endpoint endpoint) {
         return endpoint instanceof FeatureMarkers.Step step
-                        && EndpointInspector.option(endpoint, "operation") == RedlockOperation.oncePerTick
+                        && step.getOperation() == RedlockOperation.oncePerTick
                         && step.getLockName() != null
                 ? Optional.of(step.getResource())
                 : Optional.empty();

@@ -54,6 +54,6 @@ final class PlainAdoptWarning {
         return caught.contains(HandoverRefusedException.class.getName())
                 || (Stream.<Class<?>>iterate(HandoverRefusedException.class, Objects::nonNull, Class::getSuperclass)
                                 .anyMatch(type -> caught.contains(type.getName()))
-                        && clause.reachesLock());
+                        && StepSearch.LOCKS.findsFrom(clause));
     }
 }

@@ -98,7 +98,7 @@ final class WorkLeftBehind {
                 .filter(reader -> RouteNamespaces.shareOne(reader, sender))
                 .toList();
         String sends =
-                "sends to " + StringHelper.before(queue.uri(), "?", queue.uri()).replace("://", ":");
+                "sends to " + StepUris.baseOf(queue.uri());
         if (inside.isEmpty() && !waits) {
             return List.of(new Risk(
                     FindingId.QUEUE_OUTLASTS_LEADER,

@@ -3,6 +3,8 @@ package io.camelredlock.component.internal.fitness;
 
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.camel.RouteStopState;
+import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.drain.RouteWorkProbe;
 import io.camelredlock.component.internal.drain.RouteWorkSnapshot;
 import io.camelredlock.component.internal.drain.RouteWorkSnapshot.Activity;
 import io.camelredlock.component.internal.monitor.SafeText;
@@ -44,11 +46,11 @@ final class HungWork {
         this.election = election;
         this.routes = election.routes();
         this.pollers = routes.stream()
-                .map(FailureSigns::consumerOf)
+                .map(MasterRouteShutdown::consumerOf)
                 .filter(ScheduledPollConsumer.class::isInstance)
                 .map(ScheduledPollConsumer.class::cast)
                 .toList();
-        this.routesWithoutResignWhenStuck = RouteWorkSnapshot.watch(routes.stream()
+        this.routesWithoutResignWhenStuck = RouteWorkProbe.watch(routes.stream()
                 .filter(route -> RouteProgress.of(route).isEmpty())
                 .toList());
     }

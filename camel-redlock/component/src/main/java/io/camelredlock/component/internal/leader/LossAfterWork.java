@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.drain.LeadershipDrain;
 import io.camelredlock.component.internal.engine.CallAwaitedAtStop;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
+import io.camelredlock.component.internal.engine.GracefulStop;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,7 +41,7 @@ final class LossAfterWork {
         this.engine = member.engine();
         this.work = DrainableRoutes.ofMasters(election.view(), member.routes(), engine.routes());
         this.nextLookNanos = nanos();
-        Duration ofCamel = CamelEngine.shutdownTimeout(election.view().getCamelContext());
+        Duration ofCamel = GracefulStop.shutdownTimeout(election.view().getCamelContext());
         this.endNanos = nextLookNanos
                 + Collections.min(List.of(engine.redlock().options().ttl(), ofCamel))
                         .toNanos();

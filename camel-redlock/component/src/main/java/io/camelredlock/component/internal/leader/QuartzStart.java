@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.leader;
 
+import io.camelredlock.component.internal.camel.ContextPlugins;
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.OptionalLibraries;
 import java.util.Map;
@@ -34,7 +35,8 @@ final class QuartzStart {
         if (HAS_QUARTZ
                 && EndpointInspector.sourceOf(endpoint) instanceof ScheduledPollEndpoint poller
                 && needsComponent(poller)) {
-            of(endpoint.getCamelContext()).startComponent(endpoint.getCamelContext());
+            CamelContext context = endpoint.getCamelContext();
+ContextPlugins.once(context, QuartzStart.class, QuartzStart::new).startComponent(context);
         }
     }
 
@@ -46,15 +48,6 @@ final class QuartzStart {
         return poller.getScheduler() instanceof QuartzScheduledPollConsumerScheduler bean
                 ? bean.getQuartzScheduler() == null
                 : "quartz".equals(poller.getScheduler());
-    }
-
-    private static synchronized QuartzStart of(CamelContext context) {
-        QuartzStart known = context.getCamelContextExtension().getContextPlugin(QuartzStart.class);
-        if (known == null) {
-            known = new QuartzStart();
-            context.getCamelContextExtension().addContextPlugin(QuartzStart.class, known);
-        }
-        return known;
     }
 
     private synchronized void startComponent(CamelContext context) {

@@ -9,6 +9,7 @@ import io.camelredlock.component.internal.engine.CoalescingTask;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 import org.apache.camel.Processor;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RedlockConsumer extends DefaultConsumer {
 
-    private final RedlockEndpoint endpoint;
+    private final String namespace;
+private final boolean hasInitialEvent;
     private final Function<Runnable, NamespaceWatch> watches;
     private final CoalescingTask delivery = new CoalescingTask("deliver a leadership event", this::deliver);
 
@@ -36,9 +38,10 @@ public final class RedlockConsumer extends DefaultConsumer {
 
     private final AtomicReference<@Nullable Exchange> running = new AtomicReference<>();
 
-    public RedlockConsumer(RedlockEndpoint endpoint, Processor processor, Function<Runnable, NamespaceWatch> watches) {
+    public RedlockConsumer(Endpoint endpoint, Processor processor, String namespace, boolean hasInitialEvent, Function<Runnable, NamespaceWatch> watches) {
         super(endpoint, processor);
-        this.endpoint = endpoint;
+        this.namespace = namespace;
+this.hasInitialEvent = hasInitialEvent;
         this.watches = watches;
     }
 
@@ -48,10 +51,10 @@ public final class RedlockConsumer extends DefaultConsumer {
         NamespaceWatch started = watch == null ? watches.apply(this::signal) : watch;
         watch = started;
         // Take the baseline now: the first task may run after further changes and would miss them.
-        delivered = endpoint.isInitialEvent() ? null : started.state();
+        delivered = hasInitialEvent ? null : started.state();
         started.feeds(
                 new CallAwaitedAtStop(
-                        endpoint.getCamelContext(),
+                        getEndpoint().getCamelContext(),
                         "the route " + getRouteId(),
                         () -> (!started.holdsLossBack() && delivery.isSettled()) || dropIfEndingApplication(),
                         delivery::thread),
@@ -105,7 +108,7 @@ public final class RedlockConsumer extends DefaultConsumer {
         Exchange stuck = running.getAndSet(null);
         UnitOfWork work = stuck == null ? null : stuck.getUnitOfWork();
         if (work != null) {
-            InflightRepository inflight = endpoint.getCamelContext().getInflightRepository();
+            InflightRepository inflight = getEndpoint().getCamelContext().getInflightRepository();
             for (Route route = work.popRoute(); route != null; route = work.popRoute()) {
                 inflight.remove(stuck, route.getRouteId());
             }
@@ -119,7 +122,7 @@ public final class RedlockConsumer extends DefaultConsumer {
         Message message = exchange.getMessage();
         message.setBody(change.event().name());
         message.setHeader(RedlockConstants.EVENT, change.event().name());
-        message.setHeader(RedlockConstants.RESOURCE, endpoint.getResource());
+        message.setHeader(RedlockConstants.RESOURCE, namespace);
         change.member().ifPresent(member -> message.setHeader(RedlockConstants.MEMBER, member));
         now.leader().ifPresent(leader -> message.setHeader(RedlockConstants.LEADER, leader));
         if (change.event() == RedlockEvent.gained) {

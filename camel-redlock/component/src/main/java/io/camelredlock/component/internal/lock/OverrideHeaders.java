@@ -47,7 +47,7 @@ record OverrideHeaders(
      *
      * @throws IllegalArgumentException if a value is invalid
      */
-    LockStepParameters applyTo(RedlockEndpoint endpoint, Exchange exchange) {
+    LockStepParameters applyTo(EndpointSettings endpoint, Exchange exchange) {
         return new LockStepParameters(
                 operationOr(endpoint.getOperation()),
                 ResourceNames.of(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.monitor;
 
+import io.camelredlock.component.internal.camel.ContextPlugins;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,15 +19,9 @@ public final class LockRouteLookup {
 
     private LockRouteLookup() {}
 
-    public static synchronized LockRouteLookup of(CamelContext context) {
-        ExtendedCamelContext extension = context.getCamelContextExtension();
-        LockRouteLookup routes = extension.getContextPlugin(LockRouteLookup.class);
-        if (routes == null) {
-            routes = new LockRouteLookup();
-            extension.addContextPlugin(LockRouteLookup.class, routes);
-        }
-        return routes;
-    }
+    public static LockRouteLookup of(CamelContext context) {
+return ContextPlugins.once(context, LockRouteLookup.class, LockRouteLookup::new);
+}
 
     /** Replaces what the component has added before. */
     public void add(Object component, Function<String, Optional<String>> routeOf) {

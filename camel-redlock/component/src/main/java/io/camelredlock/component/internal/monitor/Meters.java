@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.monitor;
 
 import io.camelredlock.component.internal.engine.FeatureCounters;
+import io.camelredlock.component.internal.engine.JobRegistry;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.spi.Metrics;
@@ -36,7 +37,7 @@ public class Meters implements Metrics {
     void watch(Redlock redlock) {}
 
     /** Registers the meters of held-back exchanges, and those of each later counter and job. */
-    void watch(FeatureCounters counters) {}
+    void watch(FeatureCounters counters, JobRegistry jobs) {}
 
     /** Registers the meters of a namespace. */
     public void watch(

@@ -9,6 +9,7 @@ import io.camelredlock.component.internal.outline.RouteOutlines;
 import io.camelredlock.core.Redlock;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 
 /**
@@ -41,21 +42,19 @@ record JobRoutes(CamelContext context, Redlock engine) {
     }
 
     private Stream<String> namesIn(Route route) {
-        return stepsIn(route).map(RedlockEndpoint::getResource);
+        return stepsIn(route).map(FeatureMarkers.Step::getResource);
     }
 
-    private Stream<RedlockEndpoint> stepsIn(Route route) {
+    private Stream<FeatureMarkers.Step> stepsIn(Route route) {
         return RouteOutlines.of(context).find(route).stream()
                 .flatMap(outline -> outline.root().reach().stream())
                 .flatMap(OutlineStep::endpoints)
-                .filter(RedlockEndpoint.class::isInstance)
-                .map(RedlockEndpoint.class::cast)
-                .filter(this::isTickOfEngine);
+                .filter(this::isTickOfEngine).map(FeatureMarkers.Step.class::cast);
     }
 
-    private boolean isTickOfEngine(RedlockEndpoint step) {
-        return step.getOperation() == RedlockOperation.oncePerTick
-                && step.getComponent() instanceof FeatureMarkers.Locks component
+    private boolean isTickOfEngine(Endpoint endpoint) {
+return endpoint instanceof FeatureMarkers.Step step && step.getOperation() == RedlockOperation.oncePerTick
+                && endpoint.getComponent() instanceof FeatureMarkers.Locks component
                 && component.isStarted()
                 && component.redlock().equals(engine);
     }

@@ -25,7 +25,7 @@ public final class ContextProperties {
      *
      * @throws IllegalArgumentException if the value names a property that Camel misses
      */
-    static String resolve(CamelContext context, String key, String fallback) {
+    public static String resolve(CamelContext context, String key, String fallback) {
         String optional = "{{?" + key + "}}";
         String value = context.getCamelContextExtension().resolvePropertyPlaceholders(optional, true);
         return optional.equals(value) ? fallback : context.resolvePropertyPlaceholders(optional);

@@ -39,7 +39,7 @@ public record EngineOptions(
         JarVersionCheck.checkOnce(); // first, because an older core may lack one of the options
         RedlockConfiguration settings = current.get();
         JedisOptionsBuilder connection = connection(settings);
-        String presetNote = Preset.describe(settings);
+        String presetNote = PresetOptions.describe(settings);
         Duration startupLimit = Duration.ofMillis(settings.getHealthCheckStartupLimit());
         if (EmbeddedRedis.isAskedFor(settings.getNodes())) {
             // The embedded Redis ignores these options. They come from the profile for production, and would lead to
@@ -130,7 +130,7 @@ public record EngineOptions(
     }
 
     private static RedlockOptions rules(RedlockConfiguration given) {
-        RedlockConfiguration settings = Preset.applyTo(given);
+        RedlockConfiguration settings = PresetOptions.applyTo(given);
         RedlockOptionsBuilder options = RedlockOptions.builder()
                 .ttl(Duration.ofMillis(settings.getTtl()))
                 .driftFactor(settings.getDriftFactor())
@@ -148,7 +148,7 @@ public record EngineOptions(
         try {
             return options.build();
         } catch (IllegalArgumentException refusal) {
-            throw Preset.explain(refusal, Preset.describe(given));
+            throw PresetOptions.explain(refusal, PresetOptions.describe(given));
         }
     }
 

@@ -20,7 +20,7 @@ public final class SharedEngineOptionCheck {
     private SharedEngineOptionCheck() {}
 
     public static void check(RedlockConfiguration givenToComponent, RedlockConfiguration givenToService) {
-        RedlockConfiguration service = normalized(Preset.applyTo(givenToService), givenToService);
+        RedlockConfiguration service = normalized(PresetOptions.applyTo(givenToService), givenToService);
         service.setKeyPrefix(KeyPrefix.of(service)); // An embedded service has a default.
         RedlockConfiguration component = normalized(givenToComponent, service);
         List<String> conflicts = OptionConfigurer.namesOf(OPTIONS).stream()
@@ -30,7 +30,7 @@ public final class SharedEngineOptionCheck {
         if (!conflicts.isEmpty()) {
             String message = "the redlock component uses the engine of a cluster service, but has "
                     + String.join(", ", conflicts) + ": set these options on the service only";
-            throw Preset.explain(new IllegalArgumentException(message), Preset.describe(givenToService));
+            throw PresetOptions.explain(new IllegalArgumentException(message), PresetOptions.describe(givenToService));
         }
     }
 

@@ -2,7 +2,9 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.camel.ContextPlugins;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.camel.StatelessAdvice;
 import io.camelredlock.component.internal.outline.ConsumerTable;
 import java.util.Collection;
 import org.apache.camel.CamelContext;
@@ -27,11 +29,9 @@ public final class FormerLeaderGate extends LifecycleStrategySupport {
     private FormerLeaderGate() {}
 
     /** Guards the routes that start after the first call. */
-    public static synchronized void addTo(CamelContext context) {
-        if (context.getLifecycleStrategies().stream().noneMatch(FormerLeaderGate.class::isInstance)) {
-            context.addLifecycleStrategy(new FormerLeaderGate());
-        }
-    }
+    public static void addTo(CamelContext context) {
+ContextPlugins.once(context, FormerLeaderGate.class, FormerLeaderGate::new);
+}
 
     @Override
     public void onRoutesAdd(Collection<Route> routes) {
@@ -50,23 +50,14 @@ public final class FormerLeaderGate extends LifecycleStrategySupport {
     }
 
     /** Runs before the first step of the route. */
-    private record Refusal(Route route) implements CamelInternalProcessorAdvice<Object> {
+    private record Refusal(Route route) implements StatelessAdvice {
 
         @Override
-        public @Nullable Object before(Exchange exchange) {
+        public void enter(Exchange exchange) {
             RouteLeadership.of(route)
                     .filter(leadership -> leadership.token().get().isEmpty())
                     .ifPresent(ended -> RouteLeadership.refuse(
                             route, exchange, new LeadershipLostException(ended.namespace(), route.getRouteId())));
-            return null;
-        }
-
-        @Override
-        public void after(Exchange exchange, @Nullable Object state) {}
-
-        @Override
-        public boolean hasState() {
-            return false;
         }
     }
 }

@@ -52,7 +52,7 @@ public final class StoringHandlers {
         // A computed URI may lead to a lock too.
         return step.is("doTry", "circuitBreaker")
                 && step.children.stream().anyMatch(this::stores)
-                && (step.reachesLock() || step.nested().anyMatch(StoringHandlers::sendsAnywhere));
+                && (StepSearch.LOCKS.findsFrom(step) || step.nested().anyMatch(StoringHandlers::sendsAnywhere));
     }
 
     private static boolean sendsAnywhere(OutlineStep step) {

@@ -53,8 +53,8 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private volatile String markedKey;
     private volatile @Nullable Supplier<Optional<String>> worker;
 
-    /** What a key needs of its repository. */
-    record RepositoryParts(RepositorySettings settings, CamelEngine engine, Once once, RepositoryOperations keys) {}
+    /** The parts of its repository that a key needs. */
+    record RepositoryParts(RepositorySettings settings, CamelEngine engine, Once once, Ends keys) {}
 
     /** A file as a poll has listed it. {@code unrouted} is a copy of its exchange, which no route changes. */
     private record Listing(FolderOptions folder, Exchange unrouted) {
@@ -233,7 +233,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     }
 
     @Override
-    boolean confirm(@Nullable Exchange caller, RepositoryOperations keys) {
+    boolean confirm(@Nullable Exchange caller, Ends keys) {
         if (caller != null && isUnfinished(caller)) {
             keys.release(this);
             return false;
@@ -252,7 +252,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     @Override
     public void onDone(Exchange exchange) {
         FolderOptions options = listing.folder();
-        RepositoryOperations keys = repository.keys();
+        Ends keys = repository.keys();
         boolean removes = options.is(exchange.isFailed() ? "readLockRemoveOnRollback" : "readLockRemoveOnCommit", true);
         int delay = options.get("readLockIdempotentReleaseDelay") instanceof Integer millis ? millis : 0;
         // Without these options, Camel has slept through the delay on this thread.

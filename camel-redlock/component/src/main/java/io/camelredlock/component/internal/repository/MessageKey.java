@@ -40,7 +40,7 @@ final class MessageKey extends TakenKey {
     }
 
     /** Begins the work of an idempotentConsumer. */
-    void begin(Exchange owner, IdempotentConsumerStep.Block block, RepositoryOperations keys) {
+    void begin(Exchange owner, IdempotentConsumerStep.Block block, Ends keys) {
         steps = block;
         WorkEnd.Listener atEnd = atEnd(block.isRemoveOnFailure(), keys);
         WorkEnd begun = block.begin(owner, (outcome, failure) -> {
@@ -68,7 +68,7 @@ final class MessageKey extends TakenKey {
      * it as a duplicate and hide the failure.
      */
     @Override
-    boolean retry(Exchange exchange, IdempotentConsumerStep.Block block, RepositoryOperations keys) {
+    boolean retry(Exchange exchange, IdempotentConsumerStep.Block block, Ends keys) {
         WorkEnd failed = work;
         IdempotentConsumerStep.Block earlier = steps;
         if (failed == null
@@ -86,11 +86,11 @@ final class MessageKey extends TakenKey {
      * Begins the work for a caller other than an idempotentConsumer. It lasts until that caller confirms the key or the
      * exchange ends.
      */
-    void begin(Exchange owner, boolean removeOnFailure, RepositoryOperations keys) {
+    void begin(Exchange owner, boolean removeOnFailure, Ends keys) {
         work = WorkEnd.ofExchange(owner, atEnd(removeOnFailure, keys));
     }
 
-    private WorkEnd.Listener atEnd(boolean removeOnFailure, RepositoryOperations keys) {
+    private WorkEnd.Listener atEnd(boolean removeOnFailure, Ends keys) {
         return (outcome, failure) -> {
             // Work that the loss of its lease has cut short must run again, whatever removeOnFailure says.
             if ((outcome == WorkEnd.Outcome.DONE && !isCutShort())
@@ -169,7 +169,7 @@ final class MessageKey extends TakenKey {
 
     /** Frees the key, and all other keys that fail with the same batch. Camel would remove those one by one. */
     @Override
-    boolean remove(@Nullable Exchange caller, RepositoryOperations keys) {
+    boolean remove(@Nullable Exchange caller, Ends keys) {
         if (caller != null && failsWithBatch(caller)) {
             keys.releaseAll(other -> other instanceof MessageKey part && part.failsWithBatch(caller));
             return true;
@@ -202,7 +202,7 @@ final class MessageKey extends TakenKey {
      * if the key has ended without being marked as done.
      */
     @Override
-    boolean confirm(@Nullable Exchange caller, RepositoryOperations keys) {
+    boolean confirm(@Nullable Exchange caller, Ends keys) {
         WorkEnd begun = work;
         if (begun != null && caller != null && wasTakenBy(caller)) {
             confirmed = true;

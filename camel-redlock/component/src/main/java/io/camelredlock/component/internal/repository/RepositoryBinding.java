@@ -17,9 +17,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Connects one repository bean to the folders that Camel's file consumers poll with it, and to JMX for operators. A
- * poll needs more than a step does: it must skip finished files without a round trip for each, and must not wait for a
- * file that another member has taken. Thread-safe.
+ * The state of one {@code RedlockIdempotentRepository} in its context: its {@link RepositoryOperations}, the folders
+ * that poll with it, and its MBean. Thread-safe.
+ *
+ * <p>Camel calls {@code add} both for a message in an {@code idempotentConsumer} and for a file that a poll has listed.
+ * This class tells the two apart. A message waits while another member works on its key. A poll instead skips that file
+ * at once, and skips finished files without a round trip for each.
  */
 public final class RepositoryBinding {
 

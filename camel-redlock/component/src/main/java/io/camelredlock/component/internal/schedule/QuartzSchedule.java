@@ -208,14 +208,16 @@ final class QuartzSchedule {
                         .getTime();
     }
 
-    TickSource source(Route route) {
+    /** The times at which the trigger fires, and the milliseconds between them if it has an interval. */
+    record Firings(Schedule schedule, long interval) {}
+
+    Firings firings() {
         Timing present = timing;
         if (present.interval() > 0) {
             Schedule every = Schedule.every(Duration.ofMillis(present.interval()));
-            return new TickSource(route, every.withGapsIf(() -> timing.hasGaps()), present.interval(), this);
+            return new Firings(every.withGapsIf(() -> timing.hasGaps()), present.interval());
         }
-        return new TickSource(
-                route, present.times() == null ? Schedule.UNKNOWN : Schedule.of(after -> timing.next(after)), 0, this);
+        return new Firings(present.times() == null ? Schedule.UNKNOWN : Schedule.of(after -> timing.next(after)), 0);
     }
 
     void refresh(long now, boolean isRouteStarted) {

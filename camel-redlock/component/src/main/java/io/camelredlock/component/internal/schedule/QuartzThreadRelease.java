@@ -51,9 +51,9 @@ record QuartzThreadRelease(AsyncProcessorAwaitManager manager) implements AsyncP
         return wakeUp == null ? exchange.getMessage() : wakeUp.first();
     }
 
-    /** Returns the schedule of the cron trigger that started the exchange, in this route or an earlier one. */
-    public static Optional<Schedule> cronOf(Exchange exchange) {
-        return WAKE_UP.get(exchange) == null ? Optional.empty() : QuartzSchedule.cronOf(exchange);
+    /** Whether Quartz has started the exchange, in this route or an earlier one. */
+    static boolean isFromQuartz(Exchange exchange) {
+        return WAKE_UP.get(exchange) != null;
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class TickJobs {
     private final ComponentLocks locks;
     private final Map<String, Watched> watched = new HashMap<>();
     private final Map<String, Job> unwatched = new LinkedHashMap<>();
-    private final Map<Object, TickStep> steps = new HashMap<>();
+    private final Map<Object, TickOptions> steps = new HashMap<>();
     final RunningTicks running = new RunningTicks();
     private @Nullable CamelEngine engineOfUpkeep;
     private boolean isUpkeepDue;
@@ -65,19 +65,19 @@ public final class TickJobs {
             TickNaming times,
             SlotCollisionWarning slots) {}
 
-    private record Watched(Job job, TickStep step, List<PathToTickStep> ways, AtomicBoolean isStarted) {}
+    private record Watched(Job job, TickOptions step, List<PathToTickStep> ways, AtomicBoolean isStarted) {}
 
     public TickJobs(ComponentLocks locks) {
         this.locks = locks;
     }
 
-    synchronized void add(TickStep step, CamelContext context) {
+    synchronized void add(TickOptions step, CamelContext context) {
         steps.put(step.settings, step);
         haveStepsChanged = true;
         upkeepSoon(locks.engine(), context);
     }
 
-    synchronized void remove(TickStep step, CamelContext context) {
+    synchronized void remove(TickOptions step, CamelContext context) {
         haveStepsChanged |= steps.remove(step.settings, step);
         if (engineOfUpkeep != null) {
             upkeepSoon(engineOfUpkeep, context);
@@ -186,17 +186,17 @@ public final class TickJobs {
                 .map(RouteOutlines.of(context)::find)
                 .flatMap(Optional::stream)
                 .toList();
-        Map<String, TickStep> inRoutes = new HashMap<>();
+        Map<String, TickOptions> inRoutes = new HashMap<>();
         outlines.stream()
                 .flatMap(outline -> outline.root().nested().flatMap(OutlineStep::endpoints))
                 .flatMap(endpoint -> Stream.ofNullable(steps.get(endpoint)))
-                .forEach(step -> inRoutes.put(step.name(), step));
+                .forEach(step -> inRoutes.put(step.name, step));
         List.copyOf(watched.keySet()).stream()
                 .filter(name -> !inRoutes.containsKey(name))
                 .forEach(this::unwatch);
         Map<String, List<PathToTickStep>> ways = outlines.stream()
                 .flatMap(outline -> PathToTickStep.from(outline, steps).stream())
-                .collect(Collectors.groupingBy(way -> way.step().name()));
+                .collect(Collectors.groupingBy(way -> way.step().name));
         inRoutes.forEach((name, step) -> {
             List<PathToTickStep> found = ways.getOrDefault(name, List.of());
             Watched known = watched.get(name);
@@ -213,16 +213,16 @@ public final class TickJobs {
         return ways.stream().map(PathToTickStep::inputs).toList();
     }
 
-    private void replace(CamelEngine engine, TickStep any, List<PathToTickStep> ways) {
+    private void replace(CamelEngine engine, TickOptions any, List<PathToTickStep> ways) {
         PathToTickStep only = ways.size() == 1 ? ways.get(0) : null;
-        TickStep step = only == null ? any : only.step();
+        TickOptions step = only == null ? any : only.step();
         TickNaming times = new TickNaming();
         Schedule fires = only == null
                 ? Schedule.UNKNOWN
                 : only.firings().withGapsIf(() -> only.mayFilter() || times.isNamedByRoute());
-        unwatch(step.name());
-        unwatched.remove(step.name());
-        Job job = create(engine, step.name(), inSlots(fires, step.period), only == null ? null : only.source(), times);
+        unwatch(step.name);
+        unwatched.remove(step.name);
+        Job job = create(engine, step.name, inSlots(fires, step.period), only == null ? null : only.source(), times);
         step.applyRepeat(job.recipe());
         ways.forEach(way -> way.step().applyRepeat(job.recipe()));
         if (only != null && step.period == null && only.source().skipsWhileBusy()) {
@@ -232,7 +232,7 @@ public final class TickJobs {
                 }
             });
         }
-        watched.put(step.name(), new Watched(job, step, ways, new AtomicBoolean()));
+        watched.put(step.name, new Watched(job, step, ways, new AtomicBoolean()));
     }
 
     /** Fires the latest tick that fell due during the run that has just finished. */
@@ -265,7 +265,7 @@ public final class TickJobs {
     }
 
     private synchronized void reschedule(Watched known, TickSource present) {
-        if (known.equals(watched.get(known.step().name()))) {
+        if (known.equals(watched.get(known.step().name))) {
             PathToTickStep way = known.ways().get(0);
             replace(
                     known.job().engine(),
@@ -275,7 +275,7 @@ public final class TickJobs {
     }
 
     private synchronized void closeIfReplaced(Watched known) {
-        if (!known.equals(watched.get(known.step().name()))) {
+        if (!known.equals(watched.get(known.step().name))) {
             close(known.job());
         }
     }
@@ -291,7 +291,7 @@ public final class TickJobs {
     }
 
     private static void warn(Watched known, long now) {
-        PathToTickStep.warningsOf(known.ways(), known.step().name(), known.step().catchUp)
+        PathToTickStep.warningsOf(known.ways(), known.step().name, known.step().catchUp)
                 .forEach(LOG::warn);
         for (PathToTickStep way : known.ways()) {
             Long period = way.step().period;

@@ -39,8 +39,8 @@ final class FindingsLogTest extends WithoutRedis {
     @CsvSource(
             delimiter = '|',
             value = {
-                "outline.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
-                "outline.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
+                "findings.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
+                "findings.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
                 "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | read-lock-kept",
                 "repository.RepositoryRouteCheck | Route 'sorted' uses | key-not-eager"
             })

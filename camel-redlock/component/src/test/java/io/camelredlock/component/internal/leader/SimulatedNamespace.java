@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.component.internal.drain.DrainReason;
 import io.camelredlock.component.internal.drain.DrainableWork;
 import io.camelredlock.component.internal.drain.LeadershipDrain;
 import io.camelredlock.component.internal.drain.RouteWorkSnapshot;
@@ -136,14 +137,14 @@ public class SimulatedNamespace implements StateMachinePort {
     }
 
     @Override
-    public DrainableWork work(LeadershipDrain.Reason reason) {
+    public DrainableWork work(DrainReason reason) {
         return new SimulatedWork();
     }
 
     @Override
-    public void steppedDown(LeadershipDrain.Reason reason) {
+    public void steppedDown(DrainReason reason) {
         assertThat(machine.isLeading()).isFalse();
-        if (reason == LeadershipDrain.Reason.MOVE) {
+        if (reason == DrainReason.MOVE) {
             assertThat(exchanges).as("exchanges at a move").isZero();
             moves++;
         }

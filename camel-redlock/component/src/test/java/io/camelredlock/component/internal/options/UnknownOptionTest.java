@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.internal.setup.BeanConfigurer;
+import io.camelredlock.component.internal.setup.PropertiesAndEnvironment;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;

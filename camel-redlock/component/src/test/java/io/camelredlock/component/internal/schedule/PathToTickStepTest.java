@@ -84,8 +84,7 @@ final class PathToTickStepTest extends WithoutRedis {
 
     private List<PathToTickStep> waysOf(RouteOutline outline) {
         RedlockEndpoint endpoint = context.getEndpoint(TICK, RedlockEndpoint.class);
-        ComponentLocks locks = Internals.locksOf(context.getComponent("redlock", RedlockComponent.class));
-        TickStep step = new TickStep(endpoint, null, 0, true, locks, new TickJobs(locks));
+        TickOptions step = new TickOptions(endpoint, "", null, 0, true);
         return List.copyOf(PathToTickStep.from(outline, Map.of(endpoint, step)));
     }
 }

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.monitor;
+package io.camelredlock.component.internal.options;
 
-import io.camelredlock.component.internal.options.OptionValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of the option {@code healthCheckMode}, which chooses when the {@link RedlockHealthCheck} reports DOWN, and
+ * The values of the option {@code healthCheckMode}, which chooses when the health check reports DOWN, and
  * so whether an outage of Redis takes a member out of the load balancer.
  */
 public enum HealthCheckMode {

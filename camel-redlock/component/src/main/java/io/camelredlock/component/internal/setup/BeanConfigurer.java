@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.options;
+package io.camelredlock.component.internal.setup;
 
 import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import io.camelredlock.component.RedlockConfigurationConfigurer;
 import io.camelredlock.component.RedlockIdempotentRepositoryConfigurer;
 import io.camelredlock.component.RedlockLeadershipPolicyConfigurer;
 import io.camelredlock.component.RedlockPolicyConfigurer;
+import io.camelredlock.component.internal.options.StrictConfigurer;
 import org.apache.camel.spi.ExtendedPropertyConfigurerGetter;
 import org.apache.camel.spi.PropertyConfigurer;
 

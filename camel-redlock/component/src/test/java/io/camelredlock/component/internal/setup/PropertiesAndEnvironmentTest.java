@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.options;
+package io.camelredlock.component.internal.setup;
 
 import static io.camelredlock.component.fixture.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
