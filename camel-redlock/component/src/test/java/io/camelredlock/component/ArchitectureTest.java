@@ -2,6 +2,7 @@
 package io.camelredlock.component;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameContaining;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -23,6 +24,7 @@ import io.camelredlock.core.HouseRules;
 import java.util.List;
 import org.apache.camel.Navigate;
 import org.apache.camel.Route;
+import org.apache.camel.spi.GeneratedPropertyConfigurer;
 import org.apache.camel.spi.Metadata;
 
 /** Includes core and jedis, because some rules span all three modules. */
@@ -46,28 +48,37 @@ final class ArchitectureTest {
             .dependOnClassesThat(
                     resideInAPackage("redis.clients..").and(not(simpleNameContaining("RedisCredentials"))));
 
+    private static final List<String> LOWEST_FIRST = List.of(
+            "options",
+            "camel",
+            "engine",
+            "outline",
+            "findings",
+            "balance",
+            "monitor",
+            "drain",
+            "fitness",
+            "master",
+            "leader",
+            "events",
+            "service",
+            "operate",
+            "transaction",
+            "work",
+            "outage",
+            "steps",
+            "lock",
+            "schedule",
+            "repository",
+            "setup");
+
     @ArchTest
-    static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
-            "io.camelredlock.component",
-            List.of(
-                    "options",
-                    "camel",
-                    "engine",
-                    "outline",
-                    "findings",
-                    "balance",
-                    "monitor",
-                    "drain",
-                    "fitness",
-                    "leader",
-                    "operate",
-                    "transaction",
-                    "work",
-                    "outage",
-                    "steps",
-                    "lock",
-                    "schedule",
-                    "repository"));
+    static final ArchRule FOLDERS_DEPEND_ONE_WAY =
+            HouseRules.foldersDependOneWay("io.camelredlock.component", LOWEST_FIRST);
+
+    @ArchTest
+    static final ArchRule NO_DETOUR_LEADS_UPWARDS =
+            HouseRules.rootLeadsToNoLaterFolder("io.camelredlock.component", LOWEST_FIRST);
 
     private static final DescribedPredicate<JavaAccess<?>> WALKS_A_ROUTE = DescribedPredicate.describe(
             "it lists the steps or the definitions of routes",
@@ -93,6 +104,17 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
+
+    /** Camel generates the configurers, and each names the class whose options it sets. */
+    @ArchTest
+    static final ArchRule NO_RING = classes()
+            .that()
+            .resideInAPackage("io.camelredlock.component..")
+            .and()
+            .resideOutsideOfPackages("..work", "..steps", "..lock", "..transaction")
+            .and(not(
+                    resideInAPackage("io.camelredlock.component").and(assignableTo(GeneratedPropertyConfigurer.class))))
+            .should(HouseRules.formNoRing());
 
     @ArchTest
     static final ArchRule HEADER_CONSTANTS_ARE_OURS_AND_DOCUMENTED = fields().that()

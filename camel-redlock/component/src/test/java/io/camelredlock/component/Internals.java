@@ -2,11 +2,11 @@
 package io.camelredlock.component;
 
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.events.NamespaceWatch;
 import io.camelredlock.component.internal.leader.ClusterViews;
 import io.camelredlock.component.internal.leader.NamespaceElection;
-import io.camelredlock.component.internal.leader.NamespaceWatch;
-import io.camelredlock.component.internal.leader.ServiceLifecycle;
 import io.camelredlock.component.internal.lock.ComponentLocks;
+import io.camelredlock.component.internal.service.ServiceLifecycle;
 
 /** Lets the tests in the feature folders reach the package-private parts of the public classes. */
 public final class Internals {

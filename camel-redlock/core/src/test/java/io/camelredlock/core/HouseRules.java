@@ -18,6 +18,7 @@ import static com.tngtech.archunit.library.GeneralCodingRules.NO_CLASSES_SHOULD_
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaConstructor;
@@ -30,7 +31,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.Timer;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
@@ -120,6 +123,11 @@ public final class HouseRules {
         return classes().should(new SmallRings(4));
     }
 
+    /** No two source files may depend on each other, directly or through others. */
+    public static ArchCondition<JavaClass> formNoRing() {
+        return new SmallRings(1);
+    }
+
     /** Takes the folders of a module, lowest first. None may use a later one. */
     public static ArchRule foldersDependOneWay(String root, List<String> lowestFirst) {
         LayeredArchitecture layers = layeredArchitecture().consideringOnlyDependenciesInLayers();
@@ -133,6 +141,44 @@ public final class HouseRules {
                     : layers.whereLayer(lowestFirst.get(i)).mayOnlyAccessLayers(lower);
         }
         return layers;
+    }
+
+    /**
+     * Adds two demands to {@link #foldersDependOneWay}: the list has every folder, and no folder reaches a later one
+     * through a class of the root package. So a folder may use an exception or a constant there, but no class that is
+     * built on that folder's users.
+     */
+    public static ArchRule rootLeadsToNoLaterFolder(String root, List<String> lowestFirst) {
+        List<String> folders =
+                lowestFirst.stream().map(folder -> root + ".internal." + folder).toList();
+        return classes()
+                .that()
+                .resideInAPackage(root + ".internal..")
+                .should(new ArchCondition<>("reach no later folder") {
+                    @Override
+                    public void check(JavaClass user, ConditionEvents events) {
+                        int rank = folders.indexOf(user.getPackageName());
+                        Set<JavaClass> reached = new HashSet<>();
+                        collect(user, root, reached);
+                        List<String> later = reached.stream()
+                                .filter(used -> folders.indexOf(used.getPackageName()) > rank)
+                                .map(JavaClass::getName)
+                                .toList();
+                        String fault = rank < 0 ? " lies in no listed folder" : " reaches " + later;
+                        events.add(
+                                new SimpleConditionEvent(user, rank >= 0 && later.isEmpty(), user.getName() + fault));
+                    }
+                });
+    }
+
+    /** Collects the classes that the user needs, and those that they need if they lie in the root package. */
+    private static void collect(JavaClass user, String root, Set<JavaClass> reached) {
+        for (Dependency use : user.getDirectDependenciesFromSelf()) {
+            JavaClass used = use.getTargetClass().getBaseComponentType();
+            if (reached.add(used) && used.getPackageName().equals(root)) {
+                collect(used, root, reached);
+            }
+        }
     }
 
     private static ArchCondition<JavaClass> useNoInternalFolderOfAnotherModule() {

@@ -26,8 +26,8 @@ public final class LeadersCopies extends LifecycleStrategySupport {
 
     /** Returns the one instance of the context, which knows the routes that start after the first call. */
     public static LeadersCopies of(CamelContext context) {
-return ContextPlugins.once(context, LeadersCopies.class, LeadersCopies::new);
-}
+        return ContextPlugins.once(context, LeadersCopies.class, LeadersCopies::new);
+    }
 
     /**
      * Counts a step of the copy until the returned callback has run.

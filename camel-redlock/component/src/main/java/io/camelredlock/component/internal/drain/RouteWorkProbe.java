@@ -86,10 +86,8 @@ public final class RouteWorkProbe {
         Map<Route, RouteWorkProbe> probes = new ConcurrentHashMap<>();
         routes.forEach(route -> probes.put(route, losing(route)));
         return () -> {
-            probes.replaceAll(
-                    (route, last) -> route.equals(route.getCamelContext().getRoute(route.getRouteId()))
-                            ? losing(route)
-                            : last);
+            probes.replaceAll((route, last) ->
+                    route.equals(route.getCamelContext().getRoute(route.getRouteId())) ? losing(route) : last);
             return readAll(List.copyOf(probes.values()));
         };
     }
@@ -98,7 +96,7 @@ public final class RouteWorkProbe {
         return routes.stream().map(RouteWorkProbe::read).reduce(RouteWorkSnapshot.QUIET, RouteWorkSnapshot::and);
     }
 
-/** Whether an exchange of the route runs a step or a completion. */
+    /** Whether an exchange of the route runs a step or a completion. */
     static boolean isBusy(Route route) {
         return route.getCamelContext().getInflightRepository().size(route.getRouteId()) > 0
                 || RunningCompletions.count(route) > 0;

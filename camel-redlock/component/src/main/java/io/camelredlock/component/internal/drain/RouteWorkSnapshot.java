@@ -2,11 +2,7 @@
 package io.camelredlock.component.internal.drain;
 
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.camel.Route;
 
 /**
  * Whether some routes have work at one moment. A drain decides by it whether to wait, to release the lease, or to leave

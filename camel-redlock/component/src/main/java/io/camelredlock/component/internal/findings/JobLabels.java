@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.RedlockOperation;
-import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.outline.FeatureMarkers;
 import io.camelredlock.component.internal.outline.FindingId;

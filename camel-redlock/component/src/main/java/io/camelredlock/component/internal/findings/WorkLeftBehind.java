@@ -21,7 +21,6 @@ import org.apache.camel.model.ToDefinition;
 import org.apache.camel.model.ToDynamicDefinition;
 import org.apache.camel.processor.OnCompletionProcessor;
 import org.apache.camel.spi.ShutdownAware;
-import org.apache.camel.util.StringHelper;
 
 /**
  * Finds the work of a clustered route for which a change of leader does not wait: that in a queue, and in a parallel
@@ -97,8 +96,7 @@ final class WorkLeftBehind {
         List<Route> inside = RouteOutlines.of(sender.getCamelContext()).links().readersOf(queue).stream()
                 .filter(reader -> RouteNamespaces.shareOne(reader, sender))
                 .toList();
-        String sends =
-                "sends to " + StepUris.baseOf(queue.uri());
+        String sends = "sends to " + StepUris.baseOf(queue.uri());
         if (inside.isEmpty() && !waits) {
             return List.of(new Risk(
                     FindingId.QUEUE_OUTLASTS_LEADER,

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * policy acts only when the leadership changes, and lets anybody start its route in between. The watch stops nothing,
  * because an operator may be forcing the route through an outage. Thread-safe.
  */
-final class FollowerRouteWatch {
+public final class FollowerRouteWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(FollowerRouteWatch.class);
     private static final Duration PERIOD = Duration.ofMillis(500);
@@ -40,7 +40,7 @@ final class FollowerRouteWatch {
      * Starts the periodic check. The timer thread only triggers it, because it asks the application's route controller,
      * which may block.
      */
-    void start(CamelEngine engine) {
+    public void start(CamelEngine engine) {
         CoalescingTask checks = new CoalescingTask(ACTION, this::warn);
         engine.repeat(PERIOD, ACTION, () -> {
             if (elections.stream().flatMap(this::standingBy).findAny().isPresent()) {

@@ -6,4 +6,4 @@ package io.camelredlock.component.internal.leader;
  * delivered, to tell whether the listener needs a call. The leader is empty if unknown; the token is 0 unless this
  * member leads.
  */
-record LeaderState(boolean leads, String leader, long fencingToken) {}
+public record LeaderState(boolean leads, String leader, long fencingToken) {}

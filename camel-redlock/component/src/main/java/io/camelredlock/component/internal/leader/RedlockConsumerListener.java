@@ -10,17 +10,17 @@ import org.apache.camel.cluster.CamelClusterView;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes a {@link RedlockConsumer} when the leadership changes, and lets a stop wait for that consumer's route. It
+ * Wakes a {@code RedlockConsumer} when the leadership changes, and lets a stop wait for that consumer's route. It
  * returns at once, and the route runs on another thread. Thread-safe.
  */
-final class RedlockConsumerListener implements CamelClusterEventListener.Leadership {
+public final class RedlockConsumerListener implements CamelClusterEventListener.Leadership {
 
     private final Runnable changed;
     private volatile Optional<CallAwaitedAtStop> route = Optional.empty();
     private volatile BooleanSupplier isAtEarlierEvent = () -> false;
     private volatile boolean holdsLossBack;
 
-    RedlockConsumerListener(Runnable changed) {
+    public RedlockConsumerListener(Runnable changed) {
         this.changed = changed;
     }
 
@@ -37,7 +37,7 @@ final class RedlockConsumerListener implements CamelClusterEventListener.Leaders
         holdsLossBack = true;
     }
 
-    boolean holdsLossBack() {
+    public boolean holdsLossBack() {
         return holdsLossBack;
     }
 
@@ -46,7 +46,7 @@ final class RedlockConsumerListener implements CamelClusterEventListener.Leaders
         changed.run();
     }
 
-    void feeds(CallAwaitedAtStop delivery, BooleanSupplier isAtEarlierEvent) {
+    public void feeds(CallAwaitedAtStop delivery, BooleanSupplier isAtEarlierEvent) {
         this.isAtEarlierEvent = isAtEarlierEvent;
         route = Optional.of(delivery);
     }

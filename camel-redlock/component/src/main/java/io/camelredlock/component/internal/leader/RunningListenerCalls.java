@@ -16,7 +16,7 @@ import org.apache.camel.cluster.CamelClusterEventListener;
  * ClusteredRoutePolicy that starts a route and a stop that removes it take two of Camel's locks in opposite order
  * (CAMEL-24545). Thread-safe.
  */
-final class RunningListenerCalls {
+public final class RunningListenerCalls {
 
     private record Call(Thread thread, boolean ofPolicy, CountDownLatch ended) {}
 
@@ -38,7 +38,7 @@ final class RunningListenerCalls {
     }
 
     /** Returns the calls that are under way now. */
-    List<CallAwaitedAtStop> underWay(CamelContext context) {
+    public List<CallAwaitedAtStop> underWay(CamelContext context) {
         return running.stream()
                 .map(call -> new CallAwaitedAtStop(
                         context,
@@ -52,7 +52,7 @@ final class RunningListenerCalls {
      * Waits for the calls of ClusteredRoutePolicy without a timeout, because Camel's stop would wait for its lock
      * anyway.
      */
-    void awaitPolicies() {
+    public void awaitPolicies() {
         try {
             for (Call call : List.copyOf(running)) {
                 if (call.ofPolicy() && !call.thread().equals(Thread.currentThread())) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Leader election in Camel: the cluster service, its listeners and members, and the start of {@code master:} consumers.
- * Start at {@code NamespaceStateMachine}.
+ * This member's part in the election of each namespace, and the listeners that hear of it. Start at {@code
+ * NamespaceStateMachine}.
  */
 @NullMarked
 package io.camelredlock.component.internal.leader;

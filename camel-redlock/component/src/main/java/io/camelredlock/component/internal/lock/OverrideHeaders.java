@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.lock;
 
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.component.internal.options.OptionValues;

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.camel.CamelContext;
-import org.apache.camel.ExtendedCamelContext;
 
 /**
  * Finds the route that took a lock, so that the {@link HeldLocksReport} can show an operator where a lock is stuck.
@@ -20,8 +19,8 @@ public final class LockRouteLookup {
     private LockRouteLookup() {}
 
     public static LockRouteLookup of(CamelContext context) {
-return ContextPlugins.once(context, LockRouteLookup.class, LockRouteLookup::new);
-}
+        return ContextPlugins.once(context, LockRouteLookup.class, LockRouteLookup::new);
+    }
 
     /** Replaces what the component has added before. */
     public void add(Object component, Function<String, Optional<String>> routeOf) {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.operate;
 
-import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockOperation;
 import io.camelredlock.component.internal.outline.FeatureMarkers;
 import io.camelredlock.component.internal.outline.OutlineStep;
@@ -49,11 +48,13 @@ record JobRoutes(CamelContext context, Redlock engine) {
         return RouteOutlines.of(context).find(route).stream()
                 .flatMap(outline -> outline.root().reach().stream())
                 .flatMap(OutlineStep::endpoints)
-                .filter(this::isTickOfEngine).map(FeatureMarkers.Step.class::cast);
+                .filter(this::isTickOfEngine)
+                .map(FeatureMarkers.Step.class::cast);
     }
 
     private boolean isTickOfEngine(Endpoint endpoint) {
-return endpoint instanceof FeatureMarkers.Step step && step.getOperation() == RedlockOperation.oncePerTick
+        return endpoint instanceof FeatureMarkers.Step step
+                && step.getOperation() == RedlockOperation.oncePerTick
                 && endpoint.getComponent() instanceof FeatureMarkers.Locks component
                 && component.isStarted()
                 && component.redlock().equals(engine);

@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.options;
 
-import io.camelredlock.component.RedlockConfiguration;
-import io.camelredlock.core.Takeover;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Pattern;
-
 /**
  * The values of the option {@code preset}, which saves the user from choosing several options that must fit each other.
  * {@code failover} supplies those for one Redis with a replica.

@@ -10,10 +10,8 @@ import java.util.Collection;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
-import org.apache.camel.spi.CamelInternalProcessorAdvice;
 import org.apache.camel.spi.InternalProcessor;
 import org.apache.camel.support.LifecycleStrategySupport;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the exchanges that the consumer of a plain {@code master:} route begins after its term. camel-master stops
@@ -30,8 +28,8 @@ public final class FormerLeaderGate extends LifecycleStrategySupport {
 
     /** Guards the routes that start after the first call. */
     public static void addTo(CamelContext context) {
-ContextPlugins.once(context, FormerLeaderGate.class, FormerLeaderGate::new);
-}
+        ContextPlugins.once(context, FormerLeaderGate.class, FormerLeaderGate::new);
+    }
 
     @Override
     public void onRoutesAdd(Collection<Route> routes) {

@@ -3,9 +3,7 @@ package io.camelredlock.component.internal.schedule;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.ProtectedExchangeProperty;
-import io.camelredlock.core.recipes.Schedule;
 import java.util.Collection;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.AsyncProcessor;

@@ -61,7 +61,9 @@ final class SlotCollisionWarning {
             return false;
         }
         long fired = exchange.getClock().getCreated();
-        Optional<Schedule> cron = source == null && QuartzThreadRelease.isFromQuartz(exchange) ? QuartzSchedule.cronOf(exchange) : Optional.ofNullable(source).filter(TickSource::isKnown).map(TickSource::schedule);
+        Optional<Schedule> cron = source == null && QuartzThreadRelease.isFromQuartz(exchange)
+                ? QuartzSchedule.cronOf(exchange)
+                : Optional.ofNullable(source).filter(TickSource::isKnown).map(TickSource::schedule);
         if (cron.isEmpty()) {
             return checkUnforeseenFiring(fired, period);
         }

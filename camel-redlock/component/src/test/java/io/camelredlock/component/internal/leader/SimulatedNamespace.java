@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.internal.drain.DrainReason;
 import io.camelredlock.component.internal.drain.DrainableWork;
-import io.camelredlock.component.internal.drain.LeadershipDrain;
 import io.camelredlock.component.internal.drain.RouteWorkSnapshot;
 import java.time.Duration;
 import java.util.Comparator;

@@ -3,11 +3,8 @@ package io.camelredlock.component.internal.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.Internals;
-import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.fixture.WithoutRedis;
-import io.camelredlock.component.internal.lock.ComponentLocks;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import java.util.List;
 import java.util.Map;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
+import io.camelredlock.component.internal.options.CapturedLog;
 import io.camelredlock.jedis.WireProtocol;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.service;
 
 import io.camelredlock.component.internal.drain.DrainableRoutes;
 import io.camelredlock.component.internal.drain.DrainableWork;
@@ -8,6 +8,8 @@ import io.camelredlock.component.internal.engine.CallAwaitedAtStop;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.engine.GracefulStop;
+import io.camelredlock.component.internal.leader.LocalMember;
+import io.camelredlock.component.internal.leader.NamespaceElection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.service;
 
+import io.camelredlock.component.internal.leader.ClusterViews;
+import io.camelredlock.component.internal.leader.LocalMember;
+import io.camelredlock.component.internal.leader.NamespaceElection;
 import java.util.function.Function;
 
 /**

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.master;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.PrivateFields;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
-final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
+public final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
 
     /**
      * The delay of camel-master that this class may skip. A release of Camel that waits for any other time has a reason
@@ -175,7 +175,7 @@ final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
     }
 
     /** Call this before camel-master hears of the leadership. */
-    void beforeEvent(boolean leads) {
+    public void beforeEvent(boolean leads) {
         delegate.ifPresent(known -> known.beforeEvent(leads));
     }
 

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.service;
 
 import io.camelredlock.component.internal.drain.DeafConsumerRestart;
 import io.camelredlock.component.internal.drain.RoutesByNamespace;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
-import io.camelredlock.component.internal.leader.MasterConsumerRetry.LeaderTerm;
+import io.camelredlock.component.internal.leader.IdleRoutes;
+import io.camelredlock.component.internal.leader.NamespaceElection;
+import io.camelredlock.component.internal.master.MasterConsumerRetry;
+import io.camelredlock.component.internal.master.MasterConsumerRetry.LeaderTerm;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.events;
 
 import io.camelredlock.component.internal.engine.CallAwaitedAtStop;
 import io.camelredlock.component.internal.engine.CamelEngine;
+import io.camelredlock.component.internal.leader.ClusterViews;
+import io.camelredlock.component.internal.leader.LeaderState;
+import io.camelredlock.component.internal.leader.NamespaceElection;
+import io.camelredlock.component.internal.leader.RedlockConsumerListener;
+import io.camelredlock.component.internal.leader.ReportedLeaderFilter;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import java.time.Duration;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.service;
 
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.internal.balance.PartitionRoutes;
@@ -12,6 +12,10 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.findings.JobLabels;
 import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.component.internal.fitness.ConsumerEvents;
+import io.camelredlock.component.internal.leader.ClusterViews;
+import io.camelredlock.component.internal.leader.LocalMember;
+import io.camelredlock.component.internal.leader.NamespaceElection;
+import io.camelredlock.component.internal.leader.ServiceSettings;
 import io.camelredlock.component.internal.outline.RouteOutlines;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.master;
 
 import io.camelredlock.component.internal.camel.ContextPlugins;
 import io.camelredlock.component.internal.camel.EndpointInspector;
@@ -36,7 +36,7 @@ final class QuartzStart {
                 && EndpointInspector.sourceOf(endpoint) instanceof ScheduledPollEndpoint poller
                 && needsComponent(poller)) {
             CamelContext context = endpoint.getCamelContext();
-ContextPlugins.once(context, QuartzStart.class, QuartzStart::new).startComponent(context);
+            ContextPlugins.once(context, QuartzStart.class, QuartzStart::new).startComponent(context);
         }
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.master;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;

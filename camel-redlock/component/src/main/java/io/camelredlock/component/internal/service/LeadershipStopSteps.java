@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.service;
 
 import io.camelredlock.component.internal.balance.Balancer;
 import io.camelredlock.component.internal.engine.CallAwaitedAtStop;
 import io.camelredlock.component.internal.engine.GracefulStop;
+import io.camelredlock.component.internal.leader.LocalMember;
+import io.camelredlock.component.internal.leader.NamespaceElection;
 import io.camelredlock.component.internal.monitor.SafeText;
 import java.time.Duration;
 import java.util.ArrayList;

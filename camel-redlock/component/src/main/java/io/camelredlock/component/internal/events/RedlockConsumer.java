@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.events;
 
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.RedlockEndpoint;
 import io.camelredlock.component.RedlockEvent;
 import io.camelredlock.component.internal.engine.CallAwaitedAtStop;
 import io.camelredlock.component.internal.engine.CoalescingTask;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class RedlockConsumer extends DefaultConsumer {
 
     private final String namespace;
-private final boolean hasInitialEvent;
+    private final boolean hasInitialEvent;
     private final Function<Runnable, NamespaceWatch> watches;
     private final CoalescingTask delivery = new CoalescingTask("deliver a leadership event", this::deliver);
 
@@ -38,10 +37,15 @@ private final boolean hasInitialEvent;
 
     private final AtomicReference<@Nullable Exchange> running = new AtomicReference<>();
 
-    public RedlockConsumer(Endpoint endpoint, Processor processor, String namespace, boolean hasInitialEvent, Function<Runnable, NamespaceWatch> watches) {
+    public RedlockConsumer(
+            Endpoint endpoint,
+            Processor processor,
+            String namespace,
+            boolean hasInitialEvent,
+            Function<Runnable, NamespaceWatch> watches) {
         super(endpoint, processor);
         this.namespace = namespace;
-this.hasInitialEvent = hasInitialEvent;
+        this.hasInitialEvent = hasInitialEvent;
         this.watches = watches;
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.leader;
+package io.camelredlock.component.internal.master;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
 import io.camelredlock.component.internal.camel.RouteStopState;

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.springboot;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.camelredlock.core.HouseRules;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** It uses plain tests, because this module also runs on JUnit 6, for which ArchUnit's engine was not made. */
+final class StarterArchitectureTest {
+
+    private static final String ROOT = "io.camelredlock.springboot";
+    private static final List<String> LOWEST_FIRST = List.of("engine", "job", "lock");
+    private static final JavaClasses CLASSES = new ClassFileImporter()
+            .withImportOption(new HouseRules.PublishedClasses())
+            .importPackages(ROOT);
+
+    @Test
+    void foldersDependOneWay() {
+        HouseRules.foldersDependOneWay(ROOT, LOWEST_FIRST).check(CLASSES);
+    }
+
+    @Test
+    void noDetourLeadsUpwards() {
+        HouseRules.rootLeadsToNoLaterFolder(ROOT, LOWEST_FIRST).check(CLASSES);
+    }
+
+    @Test
+    void classesFormNoRing() {
+        classes().should(HouseRules.formNoRing()).check(CLASSES);
+    }
+
+    /** The starter reads an option with the component's parsers, so that it means the same on each runtime. */
+    @Test
+    void otherModulesShowOnlyTheirOptions() {
+        noClasses()
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.camelredlock..internal..")
+                        .and(not(resideInAnyPackage(ROOT + "..", "io.camelredlock.component.internal.options"))))
+                .check(CLASSES);
+    }
+}
