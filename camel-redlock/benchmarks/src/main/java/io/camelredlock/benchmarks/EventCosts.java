@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * What each event costs on each topology: for how long a member gets no free lock, the longest gap between two holders
+ * Measures each event on each topology: for how long a member gets no free lock, the longest gap between two holders
  * of a contended lock, whether a lease survives, and for how long no member leads in {@code guarded} and in {@code
  * confirmed}. The time includes the event itself. The cases mostly wait, so topologies, options and series of events
  * run side by side.

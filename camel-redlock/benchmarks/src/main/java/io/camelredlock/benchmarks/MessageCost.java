@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
 /**
- * What a message costs in a Camel route with a lock, a permit or a key, beside Redisson, Spring Integration and Camel's
- * JDBC repository. All routes take turns in one JVM. For a profiler, {@code -Droutes=REGEX} selects some of them.
+ * Measures the cost of a message in a Camel route with a lock, a permit or a key, beside Redisson, Spring Integration
+ * and Camel's JDBC repository. All routes take turns in one JVM. For a profiler, {@code -Droutes=REGEX} selects some of
+ * them.
  *
  * <p>The part {@code callers} calls each route from threads that wait for it. The part {@code queues} puts a backlog
  * into {@code seda:}, with one consumer and with eight. {@code -Dparts=NAME} selects one.

@@ -134,7 +134,7 @@ final class RedisCost {
         add("bytes per released name after " + seconds + " s", 1, side -> bytesOfKeys(side) / names.applyAsInt(side));
     }
 
-    /** What a flush frees includes Redis's hash tables. The test kit's own keys count too. */
+    /** The memory that a flush frees includes Redis's hash tables. The test kit's own keys count too. */
     private static double bytesOfKeys(Side side) {
         side.client().close();
         side.node().command("CONFIG", "SET", "slowlog-log-slower-than", "-1");

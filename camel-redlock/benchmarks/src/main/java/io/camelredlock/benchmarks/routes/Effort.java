@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What the Java threads of this JVM spend. It leaves out the compiler and the garbage collector, whose work cannot be
- * attributed to one of several contestants.
+ * The CPU time and the memory that the Java threads of this JVM spend. It leaves out the compiler and the garbage
+ * collector, whose work cannot be attributed to one of several contestants.
  */
 public record Effort(double cpuMicros, double kilobytes) {
 

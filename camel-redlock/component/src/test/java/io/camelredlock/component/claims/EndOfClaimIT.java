@@ -7,35 +7,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockEndpoint;
-import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.List;
 import java.util.Map;
 import org.apache.camel.builder.RouteBuilder;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An outage does not free hung work, so operators must see its claim, and every other end must work. */
 @Tag("slow")
-final class EndOfClaimIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
-
-    private Rivals members;
-
-    @BeforeEach
-    void createMembers(RedisNodes nodes) {
-        members = new Rivals(nodes);
-    }
-
-    @AfterEach
-    void stopMembers() {
-        members.close();
-    }
+final class EndOfClaimIT extends RivalsFixture {
 
     @Test
     void anOperatorSeesAndFreesIt() throws Exception {

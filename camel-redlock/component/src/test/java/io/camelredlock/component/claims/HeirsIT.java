@@ -12,8 +12,6 @@ import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.testkit.RedisNodes;
-import io.camelredlock.testkit.RedisNodesExtension;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +25,6 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,10 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Who passes the claim of a lost lock, and when. Rivals have been waiting since before the outage. */
 @Tag("slow")
 @Tag("camel-contract")
-final class HeirsIT {
-
-    @RegisterExtension
-    static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
+final class HeirsIT extends RivalsFixture {
 
     @RegisterExtension
     static final JmsBroker BROKER = new JmsBroker();
@@ -92,18 +86,11 @@ final class HeirsIT {
 
     private final Rivals.Gate partMayFail = new Rivals.Gate();
     private final Rivals.Gate handlerMayEnd = new Rivals.Gate();
-    private Rivals members;
-
-    @BeforeEach
-    void createMembers(RedisNodes nodes) {
-        members = new Rivals(nodes);
-    }
 
     @AfterEach
-    void stopMembers() {
+    void openGates() {
         partMayFail.open();
         handlerMayEnd.open();
-        members.close();
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.Optional;
 public record JobStatus(
         String name, Optional<Instant> finished, Outcome outcome, Optional<String> runner, Optional<Instant> due) {
 
-    /** What became of a tick. */
+    /** The state of a tick. */
     public enum Outcome {
         /** No tick has begun, or the nodes have no record of how it ended. */
         UNKNOWN,
@@ -29,7 +29,7 @@ public record JobStatus(
         SUCCEEDED
     }
 
-    /** What a member counts. */
+    /** A member counts these events. */
     public enum Event {
         RAN,
         /** A run threw or was cut off, or the tick has killed three members, or one if the job does not repeat. */

@@ -4,8 +4,8 @@ package io.camelredlock.core.spi;
 import java.util.List;
 
 /**
- * What a command with {@link Verb#MARK} does to a mark, which is the record of finished work (S-W). Each action
- * answers OK with the number that the mark had before, or without a number if there was no mark.
+ * A command with {@link Verb#MARK} applies one of these actions to a mark, which is the record of finished work (S-W).
+ * Each action answers OK with the number that the mark had before, or without a number if there was no mark.
  */
 public enum MarkAction {
     /**

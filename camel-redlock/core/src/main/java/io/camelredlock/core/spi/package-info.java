@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the other modules of camel-redlock need from the engine. <strong>This package is no API</strong>, and any
- * release may change it.
+ * The other modules of camel-redlock reach the engine through these types. <strong>This package is no API</strong>, and
+ * any release may change it.
  *
  * <p>redlock-jedis implements {@link io.camelredlock.core.spi.Node}, with these types:
  *

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** A fault of a {@link ModelServer} that all its clients meet alike, including those that connect meanwhile. */
 public final class ModelOutage {
 
-    /** What the server does with a command. */
+    /** During the outage, the server treats a command in one of these ways. */
     public enum Kind {
         /** It executes the command when the outage is over. */
         HANGS,

@@ -4,7 +4,6 @@ package io.camelredlock.jedis.claim;
 import static io.camelredlock.jedis.claim.Rivals.LOCK;
 import static io.camelredlock.jedis.claim.Rivals.TTL;
 import static io.camelredlock.jedis.claim.Rivals.assertWorkOutlasts;
-import static io.camelredlock.jedis.claim.Rivals.onOneServer;
 import static io.camelredlock.jedis.fixture.Engines.await;
 import static io.camelredlock.jedis.fixture.Engines.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,8 +15,11 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.jedis.JedisOptionsBuilder;
+import io.camelredlock.jedis.claim.Rivals.Steps;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.internal.topology.Scenarios;
+import io.camelredlock.jedis.internal.topology.Scenarios.Scenario;
 import io.camelredlock.jedis.upgrade.ReleasedAclUser;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
@@ -27,6 +29,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicTest;
@@ -37,11 +40,13 @@ import org.junit.jupiter.api.TestFactory;
 /** Work that has lost its lease keeps a rival out, after each kind of outage and on each topology (S-X). */
 final class ClaimAfterOutageIT {
 
+    private static final Duration TTL_OF_PRESET = Duration.ofSeconds(20);
+
     @Test
     void aRivalWaitsForWorkThatOutlastsARestart() throws Exception {
         try (Rivals rivals = new Rivals(RedisNodes.builder().nodes(1))) {
             rivals.use(options -> options.ttl(Duration.ofSeconds(2)), UnaryOperator.identity());
-            assertWorkOutlasts(rivals.member("worker"), rivals.member("rival"), () -> restartEmpty(rivals.nodes));
+            assertWorkOutlasts(rivals.member("worker"), rivals.member("rival"), () -> restartEmpty(rivals));
         }
     }
 
@@ -49,24 +54,7 @@ final class ClaimAfterOutageIT {
     @Tag("slow")
     @Tag("servers")
     List<DynamicTest> outages() {
-        Scenarios all =
-                new Scenarios(6).add("the preset, a flush during the claim", onOneServer(ClaimAfterOutageIT::rollCall));
-        for (int count : List.of(1, 3)) {
-            all.add(count + " restart empty", far(count, ClaimAfterOutageIT::restartEmpty))
-                    .add(count + " restart with their data", far(count, ClaimAfterOutageIT::restartLate))
-                    .add(count + " hang", far(count, ClaimAfterOutageIT::hang))
-                    .add(
-                            count + " refuse writes",
-                            Rivals.on(RedisNodes.builder().nodes(count), ClaimAfterOutageIT::refuse));
-        }
-        return all.add("a second restart during the claim", far(1, ClaimAfterOutageIT::restartTwice))
-                .add("the ACL user of the previous manual", onOneServer(ClaimAfterOutageIT::asReleasedUser))
-                .add("the preset, a restart empty", preset(ClaimAfterOutageIT::restartEmpty))
-                .add("the preset, a late restart with its data", preset(ClaimAfterOutageIT::restartLate))
-                .add(
-                        "only an unreleased name waits after a refusal",
-                        onOneServer(ClaimAfterOutageIT::waitsAfterRefusal))
-                .tests();
+        return outages(new Scenarios(6), false).tests();
     }
 
     @TestFactory
@@ -74,39 +62,90 @@ final class ClaimAfterOutageIT {
     @Tag("scenario")
     @Tag("servers")
     List<DynamicTest> failOvers() {
-        return new Scenarios()
-                .add("Sentinel", failOver(RedisNodes.builder().sentinel().nodes(1), ClaimAfterOutageIT::killMaster))
-                .add("Cluster", failOver(RedisNodes.builder().cluster(), ClaimAfterOutageIT::promoteAndLoseKeys))
-                .tests();
+        return failOvers(new Scenarios(), false).tests();
     }
 
-    private static Scenarios.Scenario far(int count, Consumer<RedisNodes> outage) {
-        return Rivals.on(RedisNodes.builder().nodes(count), rivals -> outlast(rivals, outage));
+    /** The other tests shorten the ttl and the waits, which must not be what keeps the rival out. */
+    @TestFactory
+    @Tag("slow")
+    @Tag("lengthy")
+    List<DynamicTest> allWithTheDefaultOptions() {
+        return failOvers(outages(new Scenarios(8), true), true).tests();
     }
 
-    private static void outlast(Rivals rivals, Consumer<RedisNodes> outage) throws Exception {
+    private static Scenarios outages(Scenarios all, boolean hasDefaults) {
+        Function<Steps, Scenario> onOne =
+                steps -> Rivals.on(RedisNodes.builder().nodes(1), hasDefaults, steps);
+        all.add("the preset, a flush during the claim", onOne.apply(ClaimAfterOutageIT::rollCall))
+                .add("the preset, a restart empty", onOne.apply(preset(ClaimAfterOutageIT::restartEmpty)))
+                .add("the preset, a late restart with its data", onOne.apply(preset(ClaimAfterOutageIT::restartLate)));
+        for (int count : List.of(1, 3)) {
+            Function<Steps, Scenario> on =
+                    steps -> Rivals.on(RedisNodes.builder().nodes(count), hasDefaults, steps);
+            all.add(count + " restart empty", on.apply(far(ClaimAfterOutageIT::restartEmpty)))
+                    .add(count + " restart with their data", on.apply(far(ClaimAfterOutageIT::restartLate)))
+                    .add(count + " hang", on.apply(far(ClaimAfterOutageIT::hang)))
+                    .add(count + " refuse writes", on.apply(ClaimAfterOutageIT::refuse));
+        }
+        return all.add("a second restart during the claim", onOne.apply(far(ClaimAfterOutageIT::restartTwice)))
+                .add("the ACL user of the previous manual", onOne.apply(ClaimAfterOutageIT::asReleasedUser))
+                .add(
+                        "only an unreleased name waits after a refusal",
+                        onOne.apply(ClaimAfterOutageIT::waitsAfterRefusal));
+    }
+
+    private static Scenarios failOvers(Scenarios all, boolean hasDefaults) {
+        return all.add(
+                        "Sentinel",
+                        Rivals.on(
+                                RedisNodes.builder().sentinel().nodes(1),
+                                hasDefaults,
+                                failOver(ClaimAfterOutageIT::killMaster)))
+                .add(
+                        "Cluster",
+                        Rivals.on(
+                                RedisNodes.builder().cluster(),
+                                hasDefaults,
+                                failOver(ClaimAfterOutageIT::promoteAndLoseKeys)));
+    }
+
+    private static Steps far(Consumer<Rivals> outage) {
+        return rivals -> outlast(rivals, outage);
+    }
+
+    private static void outlast(Rivals rivals, Consumer<Rivals> outage) throws Exception {
         Redlock worker = rivals.member("worker", rivals.farLinks().addresses());
-        assertWorkOutlasts(worker, rivals.member("rival"), () -> outage.accept(rivals.nodes));
+        assertWorkOutlasts(worker, rivals.member("rival"), () -> outage.accept(rivals));
     }
 
-    /** The options of {@code preset=failover}, with a shorter ttl. */
-    private static RedlockOptionsBuilder preset(RedlockOptionsBuilder options) {
-        return options.takeover(Takeover.ROLL_CALL)
-                .extendPeriod(TTL.dividedBy(20))
-                .stepDownMargin(TTL.dividedBy(10));
+    /** The options of {@code preset=failover}, which has a ttl of 20 s. */
+    private static UnaryOperator<RedlockOptionsBuilder> presetWith(Duration ttl) {
+        return options -> options.takeover(Takeover.ROLL_CALL)
+                .ttl(ttl)
+                .extendPeriod(ttl.dividedBy(20))
+                .stepDownMargin(ttl.dividedBy(10));
     }
 
-    private static Scenarios.Scenario preset(Consumer<RedisNodes> outage) {
-        return onOneServer(rivals -> {
-            rivals.use(ClaimAfterOutageIT::preset, redis -> redis.addressLag(Duration.ofSeconds(1)));
+    private static Steps preset(Consumer<Rivals> outage) {
+        return rivals -> {
+            rivals.use(presetWith(rivals.hasDefaults() ? TTL_OF_PRESET : TTL), lagOf(rivals));
             outlast(rivals, outage);
-        });
+        };
+    }
+
+    /** The preset needs {@code addressLag}, which has no default. The manual says 0 for an address that never moves. */
+    private static UnaryOperator<JedisOptionsBuilder> lagOf(Rivals rivals) {
+        return redis -> redis.addressLag(Duration.ofSeconds(rivals.hasDefaults() ? 0 : 1));
     }
 
     /** A roll call takes less time than lies between two rounds of a claim, and no takeover wait follows it. */
     private static void rollCall(Rivals rivals) throws Exception {
-        Duration ttl = Duration.ofSeconds(12);
-        rivals.use(options -> preset(options).ttl(ttl), redis -> redis.addressLag(Duration.ofSeconds(1)));
+        Duration ttl = rivals.hasDefaults() ? TTL_OF_PRESET : Duration.ofSeconds(12);
+        rivals.use(
+                options -> presetWith(rivals.hasDefaults() ? ttl : TTL)
+                        .apply(options)
+                        .ttl(ttl),
+                lagOf(rivals));
         Redlock worker = rivals.member("worker");
         Redlock rival = rivals.member("rival");
         Callable<Boolean> areAdmitted = () ->
@@ -128,13 +167,9 @@ final class ClaimAfterOutageIT {
         }
     }
 
-    private static Scenarios.Scenario failOver(RedisNodes.Builder servers, Consumer<Replication> outage) {
-        return Rivals.on(
-                servers,
-                rivals -> assertWorkOutlasts(
-                        rivals.member("worker"),
-                        rivals.member("rival"),
-                        () -> outage.accept(rivals.nodes.replication())));
+    private static Steps failOver(Consumer<Replication> outage) {
+        return rivals -> assertWorkOutlasts(
+                rivals.member("worker"), rivals.member("rival"), () -> outage.accept(rivals.nodes.replication()));
     }
 
     private static void killMaster(Replication shards) {
@@ -149,34 +184,34 @@ final class ClaimAfterOutageIT {
         IntStream.range(0, 3).mapToObj(shards::master).toList().forEach(RedisNode::flush);
     }
 
-    private static void restartEmpty(RedisNodes nodes) {
-        nodes.forEach(RedisNode::kill);
-        nodes.forEach(RedisNode::restartEmpty);
+    private static void restartEmpty(Rivals rivals) {
+        rivals.nodes.forEach(RedisNode::kill);
+        rivals.nodes.forEach(RedisNode::restartEmpty);
     }
 
-    private static void restartTwice(RedisNodes nodes) {
-        restartEmpty(nodes);
-        await().until(() -> nodes.get(0).get(key(LOCK)).orElse("").endsWith("!"));
-        restartEmpty(nodes);
+    private static void restartTwice(Rivals rivals) {
+        restartEmpty(rivals);
+        await().until(() -> rivals.nodes.get(0).get(key(LOCK)).orElse("").endsWith("!"));
+        restartEmpty(rivals);
     }
 
-    private static void restartLate(RedisNodes nodes) {
-        nodes.forEach(node -> node.command("SAVE"));
-        nodes.forEach(RedisNode::kill);
-        Engines.pass(TTL.plusMillis(500));
-        nodes.forEach(RedisNode::restart);
-        nodes.forEach(node -> assertThat(node.keys("*:meta")).isNotEmpty());
+    private static void restartLate(Rivals rivals) {
+        rivals.nodes.forEach(node -> node.command("SAVE"));
+        rivals.nodes.forEach(RedisNode::kill);
+        Engines.pass(rivals.ttl().plusMillis(500));
+        rivals.nodes.forEach(RedisNode::restart);
+        rivals.nodes.forEach(node -> assertThat(node.keys("*:meta")).isNotEmpty());
     }
 
-    private static void hang(RedisNodes nodes) {
-        nodes.forEach(RedisNode::freeze);
-        Engines.pass(TTL.plusMillis(500));
-        nodes.forEach(RedisNode::thaw);
+    private static void hang(Rivals rivals) {
+        rivals.nodes.forEach(RedisNode::freeze);
+        Engines.pass(rivals.ttl().plusMillis(500));
+        rivals.nodes.forEach(RedisNode::thaw);
     }
 
     /** The worker returns only after the rival has got the keys, so nothing but the wait after a refusal helps. */
     private static void refuse(Rivals rivals) throws Exception {
-        rivals.use(options -> options.maxTtl(Duration.ofSeconds(10)), UnaryOperator.identity());
+        rivals.tune(options -> options.maxTtl(Duration.ofSeconds(10)));
         NodeLinks links = rivals.farLinks();
         assertWorkOutlasts(rivals.member("worker", links.addresses()), rivals.member("rival"), () -> {
             refuseWrites(rivals.nodes, true);
@@ -195,7 +230,7 @@ final class ClaimAfterOutageIT {
     }
 
     private static void waitsAfterRefusal(Rivals rivals) throws Exception {
-        rivals.use(options -> options.maxTtl(Duration.ofSeconds(30)).driftFactor(0.01), UnaryOperator.identity());
+        rivals.tune(options -> options.maxTtl(Duration.ofSeconds(30)).driftFactor(0.01));
         Redlock member = rivals.member("member");
         member.tryAcquire("released").orElseThrow().release();
         for (String name : List.of("first", "second")) {
@@ -222,7 +257,7 @@ final class ClaimAfterOutageIT {
     private static void asReleasedUser(Rivals rivals) throws Exception {
         ReleasedAclUser.create(rivals.server());
         rivals.use(UnaryOperator.identity(), redis -> redis.username("worker").password("password"));
-        outlast(rivals, nodes -> nodes.get(0).flush());
+        outlast(rivals, same -> same.server().flush());
         assertThat((List<?>) rivals.server().command("ACL", "LOG"))
                 .as("refused commands")
                 .isEmpty();

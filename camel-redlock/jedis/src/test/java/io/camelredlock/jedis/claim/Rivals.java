@@ -43,19 +43,30 @@ final class Rivals implements AutoCloseable {
     final RedisNodes nodes;
     private final List<Redlock> engines = new ArrayList<>();
     private final List<NodeLinks> links = new ArrayList<>();
+    private final boolean hasDefaults;
     private UnaryOperator<RedlockOptionsBuilder> options = UnaryOperator.identity();
     private UnaryOperator<JedisOptionsBuilder> login = UnaryOperator.identity();
 
     Rivals(RedisNodes.Builder servers) {
+        this(servers, false);
+    }
+
+    /** Unless {@code hasDefaults}, the members get a short ttl, and margins for a busy machine. */
+    Rivals(RedisNodes.Builder servers, boolean hasDefaults) {
+        this.hasDefaults = hasDefaults;
         nodes = servers.backend(RedisBackend.EMBEDDED).start();
     }
 
-    static Scenarios.Scenario on(RedisNodes.Builder servers, Steps steps) {
+    static Scenarios.Scenario on(RedisNodes.Builder servers, boolean hasDefaults, Steps steps) {
         return () -> {
-            try (Rivals rivals = new Rivals(servers)) {
+            try (Rivals rivals = new Rivals(servers, hasDefaults)) {
                 steps.run(rivals);
             }
         };
+    }
+
+    static Scenarios.Scenario on(RedisNodes.Builder servers, Steps steps) {
+        return on(servers, false, steps);
     }
 
     static Scenarios.Scenario onOneServer(Steps steps) {
@@ -72,6 +83,26 @@ final class Rivals implements AutoCloseable {
         login = redis;
     }
 
+    /** Like {@link #use}, for options that only save time. Members with the defaults do without them. */
+    void tune(UnaryOperator<RedlockOptionsBuilder> engine) {
+        if (!hasDefaults) {
+            options = engine;
+        }
+    }
+
+    boolean hasDefaults() {
+        return hasDefaults;
+    }
+
+    /** Returns the ttl of the members that connect from now on. */
+    Duration ttl() {
+        return builder().build().ttl();
+    }
+
+    private RedlockOptionsBuilder builder() {
+        return options.apply(hasDefaults ? RedlockOptions.builder() : Engines.ttl(TTL));
+    }
+
     Redlock member(String id) {
         return member(id, nodes.addresses());
     }
@@ -79,7 +110,7 @@ final class Rivals implements AutoCloseable {
     Redlock member(String id, String addresses) {
         Redlock engine = JedisRedlock.connect(
                 login.apply(Engines.at(addresses)).build(),
-                options.apply(Engines.ttl(TTL)).memberId(id).build());
+                builder().memberId(id).build());
         engines.add(engine);
         return Engines.connected(engine);
     }

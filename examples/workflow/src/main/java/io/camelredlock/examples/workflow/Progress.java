@@ -3,7 +3,7 @@ package io.camelredlock.examples.workflow;
 
 import java.util.List;
 
-/** What the database says of a step whose lock has not come straight from the step before it. */
+/** The state that the database has for a step whose lock has not come straight from the step before it. */
 enum Progress {
     /** The step has not run yet. */
     DUE,

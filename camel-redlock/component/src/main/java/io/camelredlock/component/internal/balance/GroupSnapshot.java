@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What one member knows of its {@link BalancingGroup}. From this the {@link BalancePlan} works out which namespaces the
- * member takes and gives up. Its view of the others may be out of date.
+ * The state of a {@link BalancingGroup}, as one member knows it. From this the {@link BalancePlan} works out which
+ * namespaces the member takes and gives up. Its view of the others may be out of date.
  *
  * @param namespaces the number of namespaces
  * @param observed the leaders that this member has seen in the elections, who need not belong to the group

@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
 final class ResignationRule {
 
     /**
-     * What the member knows of its namespace.
+     * The state of the namespace, as this member knows it.
      *
      * @param term the fencing token while this member leads, and otherwise 0
      * @param drains whether it has stepped down and still waits for its work

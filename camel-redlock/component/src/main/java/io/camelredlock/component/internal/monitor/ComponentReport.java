@@ -4,8 +4,9 @@ package io.camelredlock.component.internal.monitor;
 import java.util.Map;
 
 /**
- * What the health check and the MBean show of a {@code redlock:} component that has its own engine. A component that
- * shares the engine of a cluster service has no such report, because the {@link ServiceReport} covers that engine.
+ * The snapshot that the health check and the MBean show of a {@code redlock:} component that has its own engine. A
+ * component that shares the engine of a cluster service has no such report, because the {@link ServiceReport} covers
+ * that engine.
  *
  * @param held the number of held locks
  * @param waiting the number of running acquisitions

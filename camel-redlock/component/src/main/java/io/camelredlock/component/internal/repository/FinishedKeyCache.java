@@ -60,7 +60,7 @@ final class FinishedKeyCache {
     private record Period(long number, long startNanos) {}
 
     /**
-     * What is known of a key.
+     * The last answer of Redis for a key.
      *
      * @param readIn the number of the period in which Redis was asked
      * @param turn orders the keys by when a poll last asked for them

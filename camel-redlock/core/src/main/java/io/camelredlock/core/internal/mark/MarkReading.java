@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a quorum has answered to the read of a mark, which is the record of finished work.
+ * The answer of a quorum to the read of a mark, which is the record of finished work.
  *
  * @param number the highest number that a node has for the mark; empty if none has the mark
  * @param sinceClearMillis the shortest time that a node reports since somebody cleared all marks of this name

@@ -28,7 +28,7 @@ public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missi
     private static final String USUAL =
             " That is usual at the first start on a Redis, and after all members have crashed.";
 
-    /** What a caller can expect. */
+    /** Tells a caller whether the member takes locks now. */
     public enum Phase {
         /** The member takes locks. */
         OPEN,

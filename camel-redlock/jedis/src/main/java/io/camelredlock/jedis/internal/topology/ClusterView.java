@@ -11,7 +11,7 @@ import java.util.Map;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * What one node says in its reply to {@code CLUSTER NODES} (S-K2). Immutable.
+ * The reply of one node to {@code CLUSTER NODES} (S-K2). Immutable.
  *
  * @param selfId the id of the answering node
  * @param nodes the addresses of each node that it knows, itself included, by id. An announced host name comes before

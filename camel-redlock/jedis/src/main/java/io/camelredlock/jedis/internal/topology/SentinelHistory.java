@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member remembers of one listed Sentinel, in order to tell whether it may have forgotten a fail-over (S-M5).
+ * Remembers the answers of one listed Sentinel, in order to tell whether it may have forgotten a fail-over (S-M5).
  */
 final class SentinelHistory {
 

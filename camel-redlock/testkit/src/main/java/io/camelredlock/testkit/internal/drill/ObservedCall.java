@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** What a member has told of one call of the drilled method. Thread-safe. */
+/** Collects a member's reports on one call of the drilled method. Thread-safe. */
 public final class ObservedCall {
 
     private final int member;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a member tells the drill, as one line of its standard output. */
+/** A member's report to the drill, as one line of its standard output. */
 record ProbeLine(Kind kind, long call, long time, List<String> details) {
 
     private static final String MARKER = "[BeanDrill] ";

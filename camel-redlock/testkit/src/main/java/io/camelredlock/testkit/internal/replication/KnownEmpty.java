@@ -12,7 +12,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import redis.clients.jedis.Jedis;
 
-/** Marks masters as known to be empty, in the format of redlock-jedis. */
+/**
+ * Spares a test the takeover wait on a new Redis. An engine cannot tell a new server from one that has lost its data,
+ * so its first lock would wait for earlier holders. This class writes the keys by which redlock-jedis knows that a
+ * server has never had any.
+ */
 public final class KnownEmpty {
 
     private static final String ENGINE = "io.camelredlock.jedis.JedisRedlock";
