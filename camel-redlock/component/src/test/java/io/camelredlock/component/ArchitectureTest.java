@@ -111,7 +111,7 @@ final class ArchitectureTest {
             .that()
             .resideInAPackage("io.camelredlock.component..")
             .and()
-            .resideOutsideOfPackages("..work", "..steps", "..lock", "..transaction")
+            .resideOutsideOfPackages("..work", "..steps")
             .and(not(
                     resideInAPackage("io.camelredlock.component").and(assignableTo(GeneratedPropertyConfigurer.class))))
             .should(HouseRules.formNoRing());

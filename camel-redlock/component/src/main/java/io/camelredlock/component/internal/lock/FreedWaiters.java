@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
-import io.camelredlock.component.internal.lock.CallersThread.Reason;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Counts and reports the waiters of one component whose thread {@link CallersThread} has freed. Thread-safe. */
+/** Counts and reports the waiters of one component whose thread {@code CallersThread} has freed. Thread-safe. */
 final class FreedWaiters {
 
     /** So many waiters may leave the queue of one source. Without a limit, a fast sender would fill the heap. */
@@ -30,18 +29,18 @@ final class FreedWaiters {
         return room.tryAcquire() ? room::release : null;
     }
 
-    /** Says once for each route what to set instead. On an event loop, a change of thread is no surprise. */
-    void logFirst(@Nullable Route route, Reason reason) {
+    /** Says once for each route what to set instead.  */
+    void logFirst(@Nullable Route route, Level level, String cause, String fix) {
         if (route != null && loggedRoutes.add(route.getRouteId())) {
-            LOG.atLevel(reason == Reason.EVENT_LOOP ? Level.INFO : Level.WARN)
+            LOG.atLevel(level)
                     .log(
                             "A lock step of route '{}' has freed its thread, because {}. The exchange goes on in the"
                                     + " pool RedlockRoutes, without the thread-local values of its caller, and others"
                                     + " may overtake it. {}. If the route needs neither those values nor the order, set"
                                     + " synchronous=false on the step. This appears once for each route",
                             route.getRouteId(),
-                            reason.cause,
-                            reason.fix);
+                            cause,
+                            fix);
         }
     }
 }

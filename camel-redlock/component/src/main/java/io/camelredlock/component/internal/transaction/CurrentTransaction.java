@@ -21,7 +21,7 @@ public final class CurrentTransaction {
 
     private static final boolean HAS_SPRING =
             OptionalLibraries.has("org.springframework.transaction.support.TransactionSynchronizationManager");
-    static final boolean HAS_JTA = OptionalLibraries.has("jakarta.transaction.TransactionManager");
+    private static final boolean HAS_JTA = OptionalLibraries.has("jakarta.transaction.TransactionManager");
 
     private CurrentTransaction() {}
 
