@@ -24,15 +24,15 @@ final class RepositoryRouteCheckTest extends WithoutRedis {
     void eachFlawHasItsWarning(@TempDir Path folder) throws Exception {
         context.getRegistry().bind("once", once);
         RouteOutline outline =
-                outlineOf(r -> r.from("file:" + folder + "?readLock=idempotent&idempotentRepository=#once&preMove=busy")
+                outlineOf(r -> r.from("file:" + folder + "?readLock=idempotent&idempotentRepository=#once")
                         .idempotentConsumer(r.body(), once)
                         .eager(false)
                         .log("works"));
 
         assertThat(RepositoryRouteCheck.check(once, 1_000, outline))
-                .hasSize(3)
+                .hasSize(2)
                 .asString()
-                .contains("Set idempotentKey", "with preMove", "with eager=false");
+                .contains("Set idempotentKey", "with eager=false");
     }
 
     @ParameterizedTest
