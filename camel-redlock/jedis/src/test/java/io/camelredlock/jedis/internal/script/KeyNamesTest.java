@@ -78,7 +78,6 @@ class KeyNamesTest {
                 assertThat(slot(keys.meta(own)))
                         .as(own + " and " + keys.meta(own))
                         .isEqualTo(slot(own));
-                assertThat(HashSlot.of(own)).isEqualTo(slot(own));
             }
         }
     }

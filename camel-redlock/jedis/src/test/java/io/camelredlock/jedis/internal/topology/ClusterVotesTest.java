@@ -4,7 +4,6 @@ package io.camelredlock.jedis.internal.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.jedis.internal.connection.NodeAddress;
-import io.camelredlock.jedis.internal.script.HashSlot;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.util.JedisClusterCRC16;
 
 /** Whom a member asks in a Redis Cluster, and what that costs (S-K2). */
 class ClusterVotesTest {
@@ -42,7 +42,7 @@ class ClusterVotesTest {
                 .containsExactly("a1", "b2", "c3");
         assertThat(view.nodes()).hasToString("{a=[], b=[b.example:6379, 10.0.0.2:6379], c=[[fd00::3]:6380], d=[]}");
         assertThat(view.nodes().get("b")).allMatch(NodeAddress::tls);
-        assertThat(ClusterCell.values()).allMatch(cell -> HashSlot.of(cell.tag()) == cell.slot());
+        assertThat(ClusterCell.values()).allMatch(cell -> JedisClusterCRC16.getSlot(cell.tag()) == cell.slot());
     }
 
     @Test
