@@ -2,8 +2,8 @@
 package io.camelredlock.core;
 
 import io.camelredlock.core.internal.concurrent.FailureGuard;
-import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.round.NodeGroup;
+import io.camelredlock.core.spi.Waiting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

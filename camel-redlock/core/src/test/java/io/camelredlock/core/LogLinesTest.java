@@ -96,7 +96,7 @@ class LogLinesTest {
         cluster.await(a.redlock().forceReleaseAsync(Resource.lock(name)));
         Throwable lost = cluster.awaitFailure(lease.extendAsync(Duration.ofSeconds(3)));
 
-        String escaped = "x\\u000aFORGED\\u000d\\u001b[2J\\u2028";
+        String escaped = "x\\nFORGED\\u000d\\u001b[2J\\u2028";
         assertThat(lines("FORGED")).hasSize(3).allMatch(line -> line.contains(escaped));
         assertThat(lost).hasMessageContaining(escaped);
     }

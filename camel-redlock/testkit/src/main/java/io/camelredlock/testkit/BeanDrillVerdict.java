@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 
 /** Compares what a {@link BeanDrill} finds with what its user tolerates, and writes the report. */
 final class BeanDrillVerdict {
@@ -25,13 +25,14 @@ final class BeanDrillVerdict {
     private final Set<Map.Entry<Fault, Event>> tolerated;
     private final Supplier<Path> keepLogs;
     private final Map<Event, Result> results = new EnumMap<>(Event.class);
-    private final ReportLines lines = new ReportLines(LoggerFactory.getLogger(BeanDrill.class));
+    private final ReportLines lines;
     private final StringJoiner missingTolerances = new StringJoiner(".");
 
-    BeanDrillVerdict(DrilledMethod method, Set<Map.Entry<Fault, Event>> tolerated, Supplier<Path> keepLogs) {
+    BeanDrillVerdict(DrilledMethod method, Set<Map.Entry<Fault, Event>> tolerated, Supplier<Path> keepLogs, Logger log) {
         this.method = method;
         this.tolerated = tolerated;
         this.keepLogs = keepLogs;
+        this.lines = new ReportLines(log);
     }
 
     void skip(Event event, String reason) {

@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntBiFunction;
-import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 
 /** Compares what a {@link LeaderChangeDrill} finds with what its user tolerates, and writes the report. */
 final class LeaderChangeVerdict {
@@ -26,11 +26,12 @@ final class LeaderChangeVerdict {
     private final ToIntBiFunction<Fault, Event> tolerated;
     private final Map<Map.Entry<Fault, Event>, Integer> counts = new HashMap<>();
     private final Map<Event, Duration> gaps = new HashMap<>();
-    private final ReportLines lines = new ReportLines(LoggerFactory.getLogger(LeaderChangeDrill.class));
+    private final ReportLines lines;
 
-    LeaderChangeVerdict(Duration patience, ToIntBiFunction<Fault, Event> tolerated) {
+    LeaderChangeVerdict(Duration patience, ToIntBiFunction<Fault, Event> tolerated, Logger log) {
         this.patience = patience;
         this.tolerated = tolerated;
+        this.lines = new ReportLines(log);
     }
 
     void record(Event event, Faults found, Duration gap) {

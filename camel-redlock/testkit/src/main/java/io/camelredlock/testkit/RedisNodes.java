@@ -124,7 +124,7 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         if (shards != null) {
             KnownEmpty.mark(shards, keyPrefixes);
         }
-        FreshNodes.watch(this, links, keyPrefixes);
+        FreshNodes.watch(this, masters, addresses(), links, keyPrefixes);
     }
 
     /** Stops all nodes, including frozen ones. */

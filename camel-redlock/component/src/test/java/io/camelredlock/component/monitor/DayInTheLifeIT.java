@@ -65,8 +65,8 @@ final class DayInTheLifeIT {
         member.send("free");
         logs(
                 "INFO An operator (test) asks this member to free lock \"order/\\\"7\\\"\\n[main] ERROR forged\" with grant *",
-                "WARN 'order/\"7\"\\u000a[main] ERROR forged' released by force at the request of member b-*",
-                "WARN Lease on ['order/\"7\"\\u000a[main] ERROR forged'] lost: FORCE_RELEASED*");
+                "WARN 'order/\"7\"\\n[main] ERROR forged' released by force at the request of member b-*",
+                "WARN Lease on ['order/\"7\"\\n[main] ERROR forged'] lost: FORCE_RELEASED*");
     }
 
     /** The long outage follows the short one at once, and has the same cause. */

@@ -19,6 +19,8 @@ public final class Schedule {
 
     static final long NEVER = Long.MAX_VALUE;
 
+    static final Duration LEAST_RETENTION = Duration.ofDays(8);
+
     private static final long LONGEST_GAP = Duration.ofDays(3_000).toMillis();
     private static final long EARLIEST = Duration.ofMinutes(1).toMillis();
 
@@ -241,6 +243,6 @@ public final class Schedule {
             end = next == NEVER ? end : next;
         }
         long twoIntervals = end - now;
-        return JobMarks.RETENTION.plusMillis(Math.max(2 * twoIntervals, period));
+        return LEAST_RETENTION.plusMillis(Math.max(2 * twoIntervals, period));
     }
 }

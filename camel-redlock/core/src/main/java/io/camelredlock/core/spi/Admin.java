@@ -10,7 +10,6 @@ import io.camelredlock.core.internal.acquire.ForceReleaseRound;
 import io.camelredlock.core.internal.admin.GrantIds;
 import io.camelredlock.core.internal.admin.HolderLookup;
 import io.camelredlock.core.internal.admin.LockScan;
-import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LeaseRegistry;
 import io.camelredlock.core.internal.round.NodeGroup;

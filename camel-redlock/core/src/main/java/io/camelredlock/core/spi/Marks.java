@@ -7,7 +7,6 @@ import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.config.OptionRules;
 import io.camelredlock.core.internal.hold.CallScopedLease;
 import io.camelredlock.core.internal.lease.HeldLease;

@@ -8,7 +8,6 @@ import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.TakeoverDelay;
-import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.internal.mark.MarkRetries;
 import io.camelredlock.core.internal.pause.ForgottenHolders;

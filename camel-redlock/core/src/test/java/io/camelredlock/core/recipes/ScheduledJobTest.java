@@ -75,7 +75,7 @@ final class ScheduledJobTest {
     void theFirstTickOfALongIntervalIsRepeated() {
         Schedule rarely = Schedule.every(Duration.ofDays(10_000));
         Instant first = Instant.ofEpochMilli(rarely.latest(cluster.time().wallMillis()));
-        assertThat(first).isBefore(tick.minus(JobMarks.RETENTION));
+        assertThat(first).isBefore(tick.minus(Schedule.LEAST_RETENTION));
         ScheduledJob job = new ScheduledJob(engine, "migration", rarely);
         cluster.await(job.begin(first, job.request(), true), MOMENT)
                 .orElseThrow()

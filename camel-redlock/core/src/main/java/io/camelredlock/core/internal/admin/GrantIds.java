@@ -2,7 +2,7 @@
 package io.camelredlock.core.internal.admin;
 
 import io.camelredlock.core.internal.config.Digests;
-import io.camelredlock.core.internal.config.LogEscaping;
+import io.camelredlock.core.spi.LogEscaping;
 import io.camelredlock.core.spi.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

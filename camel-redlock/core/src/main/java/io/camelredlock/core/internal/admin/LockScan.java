@@ -3,7 +3,6 @@ package io.camelredlock.core.internal.admin;
 
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
-import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
@@ -13,6 +12,7 @@ import io.camelredlock.core.spi.HeldLock;
 import io.camelredlock.core.spi.LockList;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.core.spi.Vote;
+import io.camelredlock.core.spi.Waiting;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

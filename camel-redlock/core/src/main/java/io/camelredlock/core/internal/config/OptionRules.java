@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.config;
 
-import io.camelredlock.core.RedlockOptions;
 import java.time.Duration;
 
 /**
@@ -9,6 +8,9 @@ import java.time.Duration;
  * names the option, its value and the rule.
  */
 public final class OptionRules {
+
+    /** The {@code retryCount} that sets no limit. */
+    public static final int UNLIMITED = -1;
 
     private OptionRules() {}
 
@@ -25,9 +27,9 @@ public final class OptionRules {
     }
 
     public static void retryCount(int count) {
-        if (count < RedlockOptions.UNLIMITED) {
+        if (count < UNLIMITED) {
             throw new IllegalArgumentException(
-                    "retryCount " + count + " must be 0 or more, or " + RedlockOptions.UNLIMITED + " for unlimited");
+                    "retryCount " + count + " must be 0 or more, or " + UNLIMITED + " for unlimited");
         }
     }
 

@@ -2,8 +2,8 @@
 package io.camelredlock.core.internal.listener;
 
 import io.camelredlock.core.internal.concurrent.FailureGuard;
-import io.camelredlock.core.internal.concurrent.Waiting;
 import io.camelredlock.core.internal.time.Timers;
+import io.camelredlock.core.spi.Waiting;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

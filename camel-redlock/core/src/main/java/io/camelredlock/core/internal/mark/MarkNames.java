@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.internal.config.Digests;
-import io.camelredlock.core.internal.config.LogEscaping;
+import io.camelredlock.core.spi.LogEscaping;
 import java.nio.ByteBuffer;
 
 /**

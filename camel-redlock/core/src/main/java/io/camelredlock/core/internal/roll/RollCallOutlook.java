@@ -3,7 +3,7 @@ package io.camelredlock.core.internal.roll;
 
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
-import io.camelredlock.core.internal.config.LogEscaping;
+import io.camelredlock.core.spi.LogEscaping;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,8 @@
 package io.camelredlock.core.internal.round;
 
 import io.camelredlock.core.QuorumUnreachableException;
-import io.camelredlock.core.internal.config.LogEscaping;
 import io.camelredlock.core.internal.config.Quorum;
+import io.camelredlock.core.spi.LogEscaping;
 import io.camelredlock.core.spi.Vote;
 import java.util.List;
 import java.util.stream.Collectors;

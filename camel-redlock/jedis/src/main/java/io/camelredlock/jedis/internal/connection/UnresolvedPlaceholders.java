@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.connection;
 
+import io.camelredlock.core.spi.LogEscaping;
 import io.camelredlock.jedis.JedisOptions;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -39,7 +40,7 @@ public final class UnresolvedPlaceholders {
                     "clusterId is [{}], so a placeholder has stayed in it as text. All stages with this mistake share that value, and"
                             + " members without it have another. Set the variable, and write it as your runtime expects: ${NAME} on"
                             + " Spring Boot. Stop all members before you change clusterId, or Redis refuses the new ones.",
-                    ErrorReply.printable(options.clusterId()));
+                    LogEscaping.of(options.clusterId()));
         }
     }
 
@@ -48,9 +49,8 @@ public final class UnresolvedPlaceholders {
         return ANY.matcher(password).find() ? HINT : "";
     }
 
+    /** Marks the refusal of credentials if their password looks like a placeholder. */
     static JedisDataException marked(JedisDataException refusal, Credentials sent) {
-        return hintFor(sent.password()).isEmpty() || !ErrorReply.of(refusal).refusesCredentials()
-                ? refusal
-                : new RefusedPassword(refusal);
+        return hintFor(sent.password()).isEmpty() ? refusal : new RefusedPassword(refusal);
     }
 }

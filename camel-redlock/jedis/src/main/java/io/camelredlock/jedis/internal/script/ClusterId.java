@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.script;
 
-import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.internal.topology.NodesOptionEntry;
 import io.camelredlock.jedis.internal.topology.NodesOptionParser;
 import java.nio.charset.StandardCharsets;
@@ -30,15 +29,13 @@ public final class ClusterId {
     }
 
     /** The id of clients that still use {@code previousNodes}. An explicit id does not change. */
-    public static String previous(JedisOptions options) {
-        return options.previousNodes().isEmpty() || isGiven(options)
-                ? options.clusterId()
-                : of(options.previousNodes());
+    public static String previous(String id, List<String> nodes, List<String> previousNodes) {
+        return previousNodes.isEmpty() || isGiven(id, nodes) ? id : of(previousNodes);
     }
 
     /** Whether the user set an id other than the default. */
-    public static boolean isGiven(JedisOptions options) {
-        return !options.clusterId().equals(of(options.nodes()));
+    public static boolean isGiven(String id, List<String> nodes) {
+        return !id.equals(of(nodes));
     }
 
     /**

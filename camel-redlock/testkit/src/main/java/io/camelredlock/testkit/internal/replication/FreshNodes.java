@@ -3,7 +3,6 @@ package io.camelredlock.testkit.internal.replication;
 
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNode;
-import io.camelredlock.testkit.RedisNodes;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,16 +26,18 @@ public final class FreshNodes {
     private static final String DEFAULT_PREFIX = "redlock:";
     private static final Logger LOG = LoggerFactory.getLogger(FreshNodes.class);
     private static final Pattern PORT = Pattern.compile(":\\d+(?=[,#]|$)");
-    private static final Map<RedisNodes, FreshNodes> WATCHED = new ConcurrentHashMap<>();
+    private static final Map<Object, FreshNodes> WATCHED = new ConcurrentHashMap<>();
 
     private record KeySpace(String prefix, int database) {}
 
-    private final RedisNodes masters;
+    private final List<RedisNode> masters;
+    private final String addresses;
     private final List<NodeLinks> links;
     private final Set<KeySpace> marked = new HashSet<>(Set.of(new KeySpace(DEFAULT_PREFIX, 0)));
 
-    private FreshNodes(RedisNodes masters, List<NodeLinks> links) {
+    private FreshNodes(List<RedisNode> masters, String addresses, List<NodeLinks> links) {
         this.masters = masters;
+        this.addresses = addresses;
         this.links = links;
     }
 
@@ -44,14 +45,14 @@ public final class FreshNodes {
      * Starts afresh for masters that have just been emptied and marked for these prefixes. {@code links} may grow
      * later.
      */
-    public static void watch(RedisNodes nodes, List<NodeLinks> links, List<String> keyPrefixes) {
+    public static void watch(Object owner, List<RedisNode> masters, String addresses, List<NodeLinks> links, List<String> keyPrefixes) {
         if (keyPrefixes.contains(DEFAULT_PREFIX)) {
-            WATCHED.put(nodes, new FreshNodes(nodes, links));
+            WATCHED.put(owner, new FreshNodes(masters, addresses, links));
         }
     }
 
-    public static void forget(RedisNodes nodes) {
-        WATCHED.remove(nodes);
+    public static void forget(Object owner) {
+        WATCHED.remove(owner);
     }
 
     /**
@@ -66,8 +67,8 @@ public final class FreshNodes {
     }
 
     private Stream<String> ports() {
-        return Stream.concat(Stream.of(masters.addresses()), links.stream().map(NodeLinks::addresses))
-                .flatMap(addresses -> ports(addresses).stream());
+        return Stream.concat(Stream.of(addresses), links.stream().map(NodeLinks::addresses))
+                .flatMap(nodes -> ports(nodes).stream());
     }
 
     private static List<String> ports(String addresses) {

@@ -56,7 +56,7 @@ final class PrivateFolder {
         try {
             return Files.getOwner(ours).equals(owner);
         } finally {
-            TempFolder.discard(ours);
+            Files.deleteIfExists(ours);
         }
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.concurrent;
+package io.camelredlock.core.spi;
 
 import io.camelredlock.core.RedlockClosedException;
 import java.time.Duration;
