@@ -12,16 +12,8 @@ import java.util.List;
 @AnalyzeClasses(packages = "io.camelredlock.core", importOptions = HouseRules.PublishedClasses.class)
 final class ArchitectureTest {
 
-    @ArchTest
-    static final ArchTests HOUSE_RULES_HOLD = ArchTests.in(HouseRules.class);
-
-    @ArchTest
-    static final ArchRule CLASSES_ARE_FINAL = HouseRules.CLASSES_ARE_FINAL_UNLESS_MEANT_AS_A_BASE;
-
-    @ArchTest
-    static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
-            "io.camelredlock.core",
-            List.of(
+    private static final String ROOT = "io.camelredlock.core";
+    private static final List<String> LOWEST_FIRST = List.of(
                     "concurrent",
                     "time",
                     "config",
@@ -35,7 +27,27 @@ final class ArchitectureTest {
                     "acquire",
                     "hold",
                     "election",
-                    "admin"));
+                    "admin");
+
+    @ArchTest
+    static final ArchTests HOUSE_RULES_HOLD = ArchTests.in(HouseRules.class);
+
+    @ArchTest
+    static final ArchRule CLASSES_ARE_FINAL = HouseRules.CLASSES_ARE_FINAL_UNLESS_MEANT_AS_A_BASE;
+
+    @ArchTest
+    static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(ROOT, LOWEST_FIRST);
+
+    @ArchTest
+    static final ArchRule NO_DETOUR_LEADS_UPWARDS = HouseRules.rootLeadsToNoLaterFolder(ROOT, LOWEST_FIRST);
+
+    @ArchTest
+    static final ArchRule THE_ENGINE_USES_NO_RECIPE = classes()
+            .that()
+            .resideInAPackage("..recipes")
+            .should()
+            .onlyHaveDependentClassesThat()
+            .resideInAPackage("..recipes");
 
     @ArchTest
     static final ArchRule CORE_NEEDS_ONLY_THE_JDK_AND_A_LOGGER = classes()
@@ -44,5 +56,5 @@ final class ArchitectureTest {
             .resideInAnyPackage("java..", "org.slf4j..", "org.jspecify..", "io.camelredlock.core..");
 
     @ArchTest
-    static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
+    static final ArchRule CLASSES_FORM_NO_RING = classes().should(HouseRules.formNoRing());
 }

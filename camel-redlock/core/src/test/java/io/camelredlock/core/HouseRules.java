@@ -120,12 +120,12 @@ public final class HouseRules {
      * A few classes that form one mechanism may call each other. A ban would only hide such a ring behind callbacks.
      */
     public static ArchRule ringsAreSmall() {
-        return classes().should(new SmallRings(4));
+        return classes().should(new Rings(4));
     }
 
-    /** No two source files may depend on each other, directly or through others. */
+    /** No two source files may depend on each other, directly or through others; see {@link Rings}. */
     public static ArchCondition<JavaClass> formNoRing() {
-        return new SmallRings(1);
+        return new Rings(1);
     }
 
     /** Takes the folders of a module, lowest first. None may use a later one. */
@@ -171,11 +171,11 @@ public final class HouseRules {
                 });
     }
 
-    /** Collects the classes that the user needs, and those that they need if they lie in the root package. */
+    /** Collects the classes that the user needs, and those that they need if they lie in the root or in spi. */
     private static void collect(JavaClass user, String root, Set<JavaClass> reached) {
         for (Dependency use : user.getDirectDependenciesFromSelf()) {
             JavaClass used = use.getTargetClass().getBaseComponentType();
-            if (reached.add(used) && used.getPackageName().equals(root)) {
+            if (reached.add(used) && (used.getPackageName().equals(root) || used.getPackageName().equals(root + ".spi"))) {
                 collect(used, root, reached);
             }
         }

@@ -13,6 +13,9 @@ import java.util.List;
 @AnalyzeClasses(packages = "io.camelredlock.jedis", importOptions = HouseRules.PublishedClasses.class)
 final class ArchitectureTest {
 
+    private static final String ROOT = "io.camelredlock.jedis";
+    private static final List<String> LOWEST_FIRST = List.of("connection", "topology", "script", "data", "node");
+
     @ArchTest
     static final ArchTests HOUSE_RULES_HOLD = ArchTests.in(HouseRules.class);
 
@@ -20,11 +23,13 @@ final class ArchitectureTest {
     static final ArchRule CLASSES_ARE_FINAL = HouseRules.CLASSES_ARE_FINAL_UNLESS_MEANT_AS_A_BASE;
 
     @ArchTest
-    static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(
-            "io.camelredlock.jedis", List.of("connection", "topology", "script", "data", "node"));
+    static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(ROOT, LOWEST_FIRST);
 
     @ArchTest
-    static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
+    static final ArchRule NO_DETOUR_LEADS_UPWARDS = HouseRules.rootLeadsToNoLaterFolder(ROOT, LOWEST_FIRST);
+
+    @ArchTest
+    static final ArchRule CLASSES_FORM_NO_RING = classes().should(HouseRules.formNoRing());
 
     @ArchTest
     static final ArchRule JEDIS_KNOWS_NO_CAMEL = classes()
