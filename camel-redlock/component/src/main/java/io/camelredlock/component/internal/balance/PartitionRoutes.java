@@ -5,9 +5,9 @@ import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
 import io.camelredlock.component.internal.findings.RouteFindings;
+import io.camelredlock.component.internal.options.OptionValues;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -158,16 +158,12 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
                 .toList();
         List<String> matches = all.contains(key)
                 ? List.of(key)
-                : all.stream().filter(id -> letters(id).equals(letters(key))).toList();
+                : all.stream().filter(id -> OptionValues.letters(id).equals(OptionValues.letters(key))).toList();
         if (matches.size() != 1) {
             throw new IllegalArgumentException(
                     "partitions." + key + " must name one route template. The context has " + all);
         }
         return matches.get(0);
-    }
-
-    private static String letters(String id) {
-        return id.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
     }
 
     private void createRoute(CamelContext context, String template, String name) {

@@ -37,8 +37,9 @@ public final class OptionValues {
                 .orElseThrow(() -> new IllegalArgumentException(option + " " + text + " must be one of " + constants));
     }
 
-    private static String letters(String text) {
-        return text.strip().replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
+    /** Returns what all spellings of a name share, such as {@code maxTtl}, {@code max-ttl} and {@code MAX_TTL[0]}. */
+    public static String letters(String name) {
+        return name.strip().replaceAll("\\[\\d+]$|[-_.]", "").toLowerCase(Locale.ROOT);
     }
 
     /** Accepts the words that Spring accepts. */

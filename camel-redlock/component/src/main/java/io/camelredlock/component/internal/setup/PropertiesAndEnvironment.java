@@ -147,8 +147,8 @@ public final class PropertiesAndEnvironment {
      */
     private void read(Map<String, String> source) {
         Set<String> replaced =
-                source.keySet().stream().map(PropertiesAndEnvironment::letters).collect(toSet());
-        partitions.keySet().removeIf(template -> replaced.contains(letters(PARTITIONS + template)));
+                source.keySet().stream().map(OptionValues::letters).collect(toSet());
+        partitions.keySet().removeIf(template -> replaced.contains(OptionValues.letters(PARTITIONS + template)));
         source.forEach((option, value) -> {
             if (option.startsWith(ATTRIBUTES)) {
                 attributes.put(option.substring(ATTRIBUTES.length()), value);
@@ -184,9 +184,5 @@ public final class PropertiesAndEnvironment {
         } else if (!source.containsKey(whole)) {
             partitions.put(option.substring(PARTITIONS.length()), names);
         }
-    }
-
-    private static String letters(String option) {
-        return option.replaceAll("\\[\\d+]$|[-_.]", "").toLowerCase(Locale.ROOT);
     }
 }
