@@ -2,9 +2,9 @@
 package io.camelredlock.jedis.internal.data;
 
 import io.camelredlock.core.spi.Incarnation;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import io.camelredlock.jedis.internal.script.DataMarker;
 import io.camelredlock.jedis.internal.script.MaintenanceCalls;
 import io.camelredlock.jedis.internal.topology.AddressHistory;

@@ -3,10 +3,10 @@ package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.connection.ConnectionFailureText;
 import io.camelredlock.jedis.internal.connection.LoopThread;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.connection.RedisCommand;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;

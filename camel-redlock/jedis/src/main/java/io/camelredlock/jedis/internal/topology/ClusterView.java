@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.ProblemLog;
+import io.camelredlock.jedis.internal.options.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodesOptionEntry;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

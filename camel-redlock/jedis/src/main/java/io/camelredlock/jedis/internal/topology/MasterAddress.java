@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
+
 
 /**
  * The server that a node follows. A server that is named again in a later epoch is another master (S-M3). Immutable.

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodesOptionEntry;
 import io.camelredlock.jedis.internal.topology.MajorityMaster.MasterTerm;
 import java.util.HashSet;
 import java.util.List;

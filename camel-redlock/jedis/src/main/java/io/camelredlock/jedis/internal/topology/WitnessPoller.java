@@ -2,10 +2,10 @@
 package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.connection.ConnectionFailureText;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.Poller;
 import io.camelredlock.jedis.internal.connection.ProblemLog;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import io.camelredlock.jedis.internal.options.NodesOptionEntry;
 import io.camelredlock.jedis.internal.topology.MajorityMaster.MasterTerm;
 import java.util.List;
 import java.util.Optional;

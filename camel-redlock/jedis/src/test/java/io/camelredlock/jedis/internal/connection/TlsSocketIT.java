@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisOptionsBuilder;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.io.IOException;

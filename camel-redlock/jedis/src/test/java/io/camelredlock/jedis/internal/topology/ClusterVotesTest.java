@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -5,7 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import io.camelredlock.jedis.internal.topology.SentinelView.Peer;
 import java.io.IOException;
 import java.nio.file.Files;

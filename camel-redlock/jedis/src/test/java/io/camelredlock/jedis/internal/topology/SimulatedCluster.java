@@ -5,7 +5,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

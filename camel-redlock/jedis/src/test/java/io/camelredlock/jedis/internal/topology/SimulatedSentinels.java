@@ -6,7 +6,7 @@ import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelWitness;
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.camelredlock.jedis.internal.topology;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,8 @@ import io.camelredlock.core.spi.Ticker;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.internal.connection.CredentialsSource;
+import io.camelredlock.jedis.internal.options.NodesOptionEntry;
+import io.camelredlock.jedis.internal.options.NodesOptionParser;
 import io.camelredlock.jedis.internal.topology.MasterLocator.Binding;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.script;
+package io.camelredlock.jedis.internal.options;
 
-import io.camelredlock.jedis.internal.topology.NodesOptionEntry;
-import io.camelredlock.jedis.internal.topology.NodesOptionParser;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.topology;
+package io.camelredlock.jedis.internal.options;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.topology;
+package io.camelredlock.jedis.internal.options;
 
 /**
  * The user, password and database with which a member uses all its nodes. Immutable.

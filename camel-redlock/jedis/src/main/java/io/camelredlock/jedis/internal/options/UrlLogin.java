@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.topology;
+package io.camelredlock.jedis.internal.options;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

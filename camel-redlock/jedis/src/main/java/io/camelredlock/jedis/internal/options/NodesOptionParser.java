@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.topology;
+package io.camelredlock.jedis.internal.options;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
-import io.camelredlock.jedis.internal.topology.NodesOptionEntry.Kind;
+import io.camelredlock.jedis.internal.options.NodesOptionEntry.Kind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

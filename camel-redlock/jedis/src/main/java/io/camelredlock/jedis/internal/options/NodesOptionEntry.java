@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.jedis.internal.topology;
+package io.camelredlock.jedis.internal.options;
 
 import static java.util.stream.Collectors.joining;
 
-import io.camelredlock.jedis.internal.connection.NodeAddress;
 import java.util.List;
 
 /**
