@@ -55,7 +55,7 @@ final class HooksTest {
 
     private static Stream<String> fieldsIn(String source) {
         return find(
-                        "PrivateFields\\s*\\.(?:read|write|exists|declares)\\((?:[^;&]*?,\\s*(?:\"([^\"]+)\"|([A-Z_]+)),)?",
+                        "PrivateFields\\s*\\.(?:read|write|declares)\\((?:[^;&]*?,\\s*(?:\"([^\"]+)\"|([A-Z_]+)),)?",
                         source)
                 .map(call -> call.group(1) != null
                         ? call.group(1)

@@ -81,17 +81,11 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
         return namespaces.size();
     }
 
-    /**
-     * Returns the routes of the namespace. A route whose namespace cannot be read belongs to every namespace: a
-     * leadership may be kept too long, but never released too early.
-     */
+    /** Returns the routes of the namespace. */
     public synchronized List<Route> under(String namespace) {
         return answers.computeIfAbsent(
                 namespace,
-                first -> Stream.of(namespace, RouteNamespaces.UNREADABLE)
-                        .flatMap(name -> routes.getOrDefault(name, Set.of()).stream())
-                        .distinct()
-                        .toList());
+                first -> List.copyOf(routes.getOrDefault(namespace, Set.of())));
     }
 
     /** Returns the {@code master:} routes of the namespace. */

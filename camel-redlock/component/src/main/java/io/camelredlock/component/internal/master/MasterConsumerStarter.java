@@ -108,7 +108,6 @@ public final class MasterConsumerStarter extends ScheduledThreadPoolExecutor {
         if (RouteNamespaces.isMasterListener(listener)
                 && MasterStartTask.isReadable()
                 && PrivateFields.read(listener, "this$0", Consumer.class) instanceof Consumer master
-                && MasterDelegate.of(master) != PrivateFields.UNKNOWN
                 && PrivateFields.read(master, "leaderPool", ScheduledExecutorService.class)
                         instanceof ScheduledExecutorService original) {
             CamelContext context = master.getEndpoint().getCamelContext();

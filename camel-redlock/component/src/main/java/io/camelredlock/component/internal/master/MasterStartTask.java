@@ -19,9 +19,9 @@ import org.apache.camel.support.task.budget.TimeBudget;
 record MasterStartTask(BackgroundTask task) {
 
     static boolean isReadable() {
-        return PrivateFields.exists(BackgroundTask.class, "service", ScheduledExecutorService.class)
-                && PrivateFields.exists(BackgroundTask.class, "budget", TimeBudget.class)
-                && PrivateFields.exists(BackgroundTask.class, "latch", CountDownLatch.class);
+        return PrivateFields.declares(BackgroundTask.class, "service", ScheduledExecutorService.class)
+                && PrivateFields.declares(BackgroundTask.class, "budget", TimeBudget.class)
+                && PrivateFields.declares(BackgroundTask.class, "latch", CountDownLatch.class);
     }
 
     /**

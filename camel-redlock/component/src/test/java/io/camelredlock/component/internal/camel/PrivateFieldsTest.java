@@ -2,6 +2,8 @@
 package io.camelredlock.component.internal.camel;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.camelredlock.component.internal.options.CapturedLog;
 import org.apache.camel.Consumer;
@@ -16,41 +18,38 @@ final class PrivateFieldsTest {
     final CapturedLog log = new CapturedLog();
 
     @Test
-    void aFieldOfAnotherTypeIsUnknown() {
+    void aFieldOfAnotherTypeIsNotRead() {
         record Policy(int namespace) {}
 
         assertThat(PrivateFields.read(new Policy(7), "namespace", int.class)).isEqualTo(7);
-        assertThat(PrivateFields.read(new Policy(7), "namespace", String.class)).isSameAs(PrivateFields.UNKNOWN);
+        assertThat(PrivateFields.read(new Policy(7), "namespace", String.class)).isNull();
     }
 
     @Test
-    void warnsOnceOfAnUnreadableFieldAndSaysWhatStopsWorking() {
+    void warnsOnceOfAnUnreadableField() {
         for (int time = 0; time < 2; time++) {
             assertThat(PrivateFields.read(this, "delegatedConsumer", Consumer.class))
-                    .isSameAs(PrivateFields.UNKNOWN);
+                    .isNull();
         }
 
         assertThat(log.text())
-                .contains("WARN")
-                .containsOnlyOnce("master: routes cannot finish their running exchanges");
+                .contains("delegatedConsumer")
+                .containsOnlyOnce("WARN");
     }
 
     @Test
-    void theOwnerOfAListenerDecidesWhatStopsWorking() {
-        PrivateFields.read(new ClusteredRoutePolicy.Listener(), "this$0", Object.class);
-        assertThat(log.text())
-                .contains("ClusteredRoutePolicy may run beside the next leader")
-                .doesNotContain("master:");
-
-        PrivateFields.read(new MasterConsumer.Listener(), "this$0", Object.class);
-        assertThat(log.text()).contains("master: routes start a second after");
+    void thisReleaseOfCamelHasEachListedField() {
+        assertThatNoException().isThrownBy(PrivateFields::requireAll);
     }
 
-    private interface ClusteredRoutePolicy {
-        record Listener() {}
-    }
+    @Test
+    void aMissingFieldIsRefusedUnlessItsLibraryIsAbsent() {
+        String list = """
+                [{"name": "%s", "fields": [{"name": "renamed"}]}]""";
 
-    private interface MasterConsumer {
-        record Listener() {}
+        assertThatNoException().isThrownBy(() -> PrivateFields.require(list.formatted("org.example.Absent")));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> PrivateFields.require(list.formatted("org.apache.camel.support.DefaultConsumer")))
+                .withMessageContainingAll("renamed", "DefaultConsumer");
     }
 }

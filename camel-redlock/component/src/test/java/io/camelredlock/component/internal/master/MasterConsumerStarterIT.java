@@ -110,7 +110,6 @@ final class MasterConsumerStarterIT extends TwoMembers {
         assertThat(log.text()).doesNotContain("WARN");
         assertThat(PrivateFields.write(other, "leaderPool", ScheduledExecutorService.class, "ours"))
                 .isFalse();
-        assertThat(log.text()).containsOnlyOnce("master: routes start a second after each hand-over");
     }
 
     private void awaitConsumers(int count) {

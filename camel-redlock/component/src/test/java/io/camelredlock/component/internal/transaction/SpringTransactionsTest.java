@@ -57,11 +57,4 @@ final class SpringTransactionsTest {
         assertThat(SpringTransactions.hasLocalTransaction("a session of JMS")).isFalse();
         assertThat(log.text()).doesNotContain("transactionActive");
     }
-
-    @Test
-    void theWarningOfAMissingFlagSaysWhatChanges() {
-        PrivateFields.read(this, "transactionActive", boolean.class);
-
-        assertThat(log.text()).contains("WARN", "also waits for the afterCommit callbacks");
-    }
 }
