@@ -53,6 +53,14 @@ public enum Takeover {
         };
     }
 
+    /** Returns whether a new holder waits even if the nodes show that nothing was lost. */
+    public boolean alwaysWaits() {
+        return switch (this) {
+            case STRICT -> true;
+            case GUARDED, CLASSIC, CONFIRMED, MARKER, ROLL_CALL -> false;
+        };
+    }
+
     /** Returns whether the members end the wait early by reporting to the new server, if they use only one Redis. */
     public boolean hasRollCall() {
         return switch (this) {

@@ -2,7 +2,6 @@
 package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.takeover.TakeoverRule;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -18,7 +17,7 @@ public final class CandidateDelay {
 
     /** Returns how long after the expiry this member tries, if the keys expire so many nanoseconds from now. */
     public static long nanos(NodeGroup nodes, long untilExpiryNanos) {
-        if (TakeoverRule.alwaysWaits(nodes.options().takeover())) {
+        if (nodes.options().takeover().alwaysWaits()) {
             return 0; // The others have the same wait.
         }
         boolean wouldWait = nodes.trust()

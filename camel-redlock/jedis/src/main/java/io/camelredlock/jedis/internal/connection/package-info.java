@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The connection to one Redis server: address, socket, credentials, INFO and error replies. */
+/** The connection to one Redis server: socket, credentials, INFO and error replies. */
 @NullMarked
 package io.camelredlock.jedis.internal.connection;
 
