@@ -14,20 +14,20 @@ final class ArchitectureTest {
 
     private static final String ROOT = "io.camelredlock.core";
     private static final List<String> LOWEST_FIRST = List.of(
-                    "concurrent",
-                    "time",
-                    "config",
-                    "listener",
-                    "takeover",
-                    "round",
-                    "mark",
-                    "pause",
-                    "roll",
-                    "lease",
-                    "acquire",
-                    "hold",
-                    "election",
-                    "admin");
+            "concurrent",
+            "time",
+            "config",
+            "listener",
+            "takeover",
+            "round",
+            "mark",
+            "pause",
+            "roll",
+            "lease",
+            "acquire",
+            "hold",
+            "election",
+            "admin");
 
     @ArchTest
     static final ArchTests HOUSE_RULES_HOLD = ArchTests.in(HouseRules.class);

@@ -175,7 +175,9 @@ public final class HouseRules {
     private static void collect(JavaClass user, String root, Set<JavaClass> reached) {
         for (Dependency use : user.getDirectDependenciesFromSelf()) {
             JavaClass used = use.getTargetClass().getBaseComponentType();
-            if (reached.add(used) && (used.getPackageName().equals(root) || used.getPackageName().equals(root + ".spi"))) {
+            if (reached.add(used)
+                    && (used.getPackageName().equals(root)
+                            || used.getPackageName().equals(root + ".spi"))) {
                 collect(used, root, reached);
             }
         }

@@ -49,7 +49,10 @@ final class Rings extends ArchCondition<JavaClass> {
         List<String> ring = reachedFrom(unit).stream()
                 .filter(other -> reachedFrom(other).contains(unit))
                 .toList();
-        long files = ring.stream().map(name -> name.replaceAll("\\$.*", "")).distinct().count();
+        long files = ring.stream()
+                .map(name -> name.replaceAll("\\$.*", ""))
+                .distinct()
+                .count();
         boolean isAllowed = files <= largest || (files == 2 && api.containsAll(ring));
         if (!isAllowed && ring.get(0).equals(type.getName())) {
             events.add(SimpleConditionEvent.violated(type, "These classes form a ring: " + ring));
@@ -74,7 +77,9 @@ final class Rings extends ArchCondition<JavaClass> {
     /** A nested class counts as part of its outer class, unless users name it. */
     private static String unit(JavaClass type) {
         JavaClass base = type.getBaseComponentType();
-        return isApi(base) ? base.getName() : base.getEnclosingClass().map(Rings::unit).orElse(base.getName());
+        return isApi(base)
+                ? base.getName()
+                : base.getEnclosingClass().map(Rings::unit).orElse(base.getName());
     }
 
     private static boolean isApi(JavaClass type) {

@@ -14,7 +14,8 @@ import java.util.List;
 final class ArchitectureTest {
 
     private static final String ROOT = "io.camelredlock.jedis";
-    private static final List<String> LOWEST_FIRST = List.of("options", "connection", "topology", "script", "data", "node");
+    private static final List<String> LOWEST_FIRST =
+            List.of("options", "connection", "topology", "script", "data", "node");
 
     @ArchTest
     static final ArchTests HOUSE_RULES_HOLD = ArchTests.in(HouseRules.class);

@@ -28,7 +28,8 @@ final class BeanDrillVerdict {
     private final ReportLines lines;
     private final StringJoiner missingTolerances = new StringJoiner(".");
 
-    BeanDrillVerdict(DrilledMethod method, Set<Map.Entry<Fault, Event>> tolerated, Supplier<Path> keepLogs, Logger log) {
+    BeanDrillVerdict(
+            DrilledMethod method, Set<Map.Entry<Fault, Event>> tolerated, Supplier<Path> keepLogs, Logger log) {
         this.method = method;
         this.tolerated = tolerated;
         this.keepLogs = keepLogs;

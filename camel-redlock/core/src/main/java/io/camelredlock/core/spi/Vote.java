@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.spi;
 
-
 /**
  * One node's answer in a round.
  *

@@ -158,7 +158,9 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
                 .toList();
         List<String> matches = all.contains(key)
                 ? List.of(key)
-                : all.stream().filter(id -> OptionValues.letters(id).equals(OptionValues.letters(key))).toList();
+                : all.stream()
+                        .filter(id -> OptionValues.letters(id).equals(OptionValues.letters(key)))
+                        .toList();
         if (matches.size() != 1) {
             throw new IllegalArgumentException(
                     "partitions." + key + " must name one route template. The context has " + all);

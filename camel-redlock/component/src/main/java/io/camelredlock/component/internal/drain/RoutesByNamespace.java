@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.support.LifecycleStrategySupport;
@@ -83,9 +82,7 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
 
     /** Returns the routes of the namespace. */
     public synchronized List<Route> under(String namespace) {
-        return answers.computeIfAbsent(
-                namespace,
-                first -> List.copyOf(routes.getOrDefault(namespace, Set.of())));
+        return answers.computeIfAbsent(namespace, first -> List.copyOf(routes.getOrDefault(namespace, Set.of())));
     }
 
     /** Returns the {@code master:} routes of the namespace. */

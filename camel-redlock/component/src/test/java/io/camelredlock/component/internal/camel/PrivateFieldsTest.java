@@ -32,9 +32,7 @@ final class PrivateFieldsTest {
                     .isNull();
         }
 
-        assertThat(log.text())
-                .contains("delegatedConsumer")
-                .containsOnlyOnce("WARN");
+        assertThat(log.text()).contains("delegatedConsumer").containsOnlyOnce("WARN");
     }
 
     @Test

@@ -3,7 +3,6 @@ package io.camelredlock.component.internal.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.internal.camel.PrivateFields;
 import io.camelredlock.component.internal.options.CapturedLog;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,6 @@ package io.camelredlock.jedis.internal.topology;
 
 import io.camelredlock.jedis.internal.options.NodeAddress;
 
-
 /**
  * The server that a node follows. A server that is named again in a later epoch is another master (S-M3). Immutable.
  *

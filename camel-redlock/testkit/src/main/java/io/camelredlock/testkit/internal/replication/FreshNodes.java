@@ -45,7 +45,8 @@ public final class FreshNodes {
      * Starts afresh for masters that have just been emptied and marked for these prefixes. {@code links} may grow
      * later.
      */
-    public static void watch(Object owner, List<RedisNode> masters, String addresses, List<NodeLinks> links, List<String> keyPrefixes) {
+    public static void watch(
+            Object owner, List<RedisNode> masters, String addresses, List<NodeLinks> links, List<String> keyPrefixes) {
         if (keyPrefixes.contains(DEFAULT_PREFIX)) {
             WATCHED.put(owner, new FreshNodes(masters, addresses, links));
         }
