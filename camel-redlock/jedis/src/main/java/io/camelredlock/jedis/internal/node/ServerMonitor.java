@@ -115,7 +115,7 @@ final class ServerMonitor {
 
     private void moveSubscriptions() {
         parts.subscriptions()
-                .follow(new Subscriptions.Target(binding.master().address(), runId, connection.credentials()));
+                .follow(new Subscriptions.Target(binding.address(), runId, connection.credentials()));
     }
 
     private NodeInfo identify(NodeInfo found) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import io.camelredlock.jedis.internal.options.NodeAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,6 +49,10 @@ public interface MasterLocator {
     interface Binding {
 
         MasterAddress master();
+
+        default NodeAddress address() {
+            return master().address();
+        }
 
         /** Reports the run id of the server that the connection reached; empty if the server hides it. */
         default void connected(String runId) {}

@@ -104,7 +104,8 @@ abstract class SimulatedWitnesses {
         void count(List<WitnessReport> reports) {
             if (majority.count(reports, clock.nanos())) {
                 master = majority.term().orElseThrow().master();
-                link.connect(servers.get(master.address().port() % 2));
+                int port = master.address().port();
+                link.connect(servers.get(port % 2));
             }
         }
 
