@@ -112,7 +112,7 @@ final class SteppedEngine implements Node, Ticker, Scheduler {
     private Answer execute(Command command) {
         String token = command.tokens().get(0).value();
         return switch (command.verb()) {
-            case ACQUIRE -> isTaken() ? Answer.held(1, "another") : granted(token);
+            case ACQUIRE -> isTaken() ? Answer.held(new Answer.Present("another", 1)) : granted(token);
             case RELEASE, UNDO -> token.equals(owner) ? released(command.verb()) : Answer.lost(Answer.ABSENT);
             default -> token.equals(owner) ? agreed(command.verb()) : Answer.lost(Answer.ABSENT);
         };

@@ -103,11 +103,6 @@ public record Answer(
         return new Answer(Outcome.OK, List.of(), NOBODY, "", Evidence.NONE, members);
     }
 
-    /** Somebody else holds a resource for at most this time; −1 means no expiry. */
-    public static Answer held(long remainingMillis, String holder) {
-        return held(new Present(holder, remainingMillis));
-    }
-
     /** Somebody else has this grant. */
     public static Answer held(Present grant) {
         return new Answer(Outcome.HELD, List.of(), grant, "", Evidence.NONE, List.of());

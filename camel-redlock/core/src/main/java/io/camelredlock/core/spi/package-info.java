@@ -14,7 +14,7 @@
  * </ul>
  *
  * <p>The Camel component and the starter use the other types: for the locks of threads, meters, marks, members, pauses
- * and the operator's view.
+ * and the operator's view. All modules share the helpers {@code Digests}, {@code LogEscaping} and {@code Waiting}.
  */
 @NullMarked
 package io.camelredlock.core.spi;

@@ -189,7 +189,8 @@ public final class BusyLock {
                 LeaseRequest.FOREVER,
                 RedlockOptions.UNLIMITED,
                 false,
-                LeaseRequest.FOREVER);
+                LeaseRequest.FOREVER,
+                null);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // The action records a failure.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.admin;
 
-import io.camelredlock.core.internal.config.Digests;
+import io.camelredlock.core.spi.Digests;
 import io.camelredlock.core.spi.LogEscaping;
 import io.camelredlock.core.spi.Token;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ package io.camelredlock.core.internal.mark;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.internal.config.Digests;
+import io.camelredlock.core.spi.Digests;
 import io.camelredlock.core.spi.LogEscaping;
 import java.nio.ByteBuffer;
 

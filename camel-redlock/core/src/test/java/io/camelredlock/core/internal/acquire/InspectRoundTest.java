@@ -50,8 +50,8 @@ class InspectRoundTest {
 
     @Test
     void aForeignKeyThatDoesNotExpireIsHeldForEver() {
-        Vote brief = Votes.vote("one", Answer.held(1_000, ""));
-        Vote endless = Votes.vote("two", Answer.held(-1, ""));
+        Vote brief = Votes.vote("one", Answer.held(new Answer.Present("", 1_000)));
+        Vote endless = Votes.vote("two", Answer.held(new Answer.Present("", -1)));
 
         assertThat(InspectRound.remaining(List.of(brief, endless), "")).isEqualTo(LeaseRequest.FOREVER);
         assertThat(InspectRound.remaining(List.of(brief, brief), "")).isEqualTo(Duration.ofSeconds(1));

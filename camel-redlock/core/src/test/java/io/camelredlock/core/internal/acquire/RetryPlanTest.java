@@ -20,7 +20,7 @@ class RetryPlanTest {
     private final RetryPlan plan = subscribedPlan();
 
     private static RetryPlan subscribedPlan() {
-        RetryPlan plan = new RetryPlan(ModelNodeGroup.of(new ModelCluster(3)));
+        RetryPlan plan = new RetryPlan(ModelNodeGroup.of(new ModelCluster(3)), false, false);
         IntStream.range(0, 3).forEach(plan::afterWatching);
         plan.attemptStarted();
         return plan;

@@ -32,7 +32,7 @@ final class PromptNode implements Node {
         call.begin();
         boolean isTaken =
                 call.command().resources().stream().map(Resource::name).anyMatch(TAKEN::equals);
-        call.answer(isTaken ? Answer.held(1_000, "other") : Answer.granted(List.of(1L)));
+        call.answer(isTaken ? Answer.held(new Answer.Present("other", 1_000)) : Answer.granted(List.of(1L)));
         return Optional.empty();
     }
 

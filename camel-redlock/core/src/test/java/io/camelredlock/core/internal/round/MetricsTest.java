@@ -149,7 +149,7 @@ class MetricsTest {
         String name = "n" + node;
         return switch (letter) {
             case 'G' -> votes.with(node, Votes.vote(name, Answer.granted(List.of())));
-            case 'H' -> votes.with(node, Votes.vote(name, Answer.held(1, "other")));
+            case 'H' -> votes.with(node, Votes.vote(name, Answer.held(new Answer.Present("other", 1))));
             case 'F' -> votes.with(node, Votes.vote(name, Answer.failed("down")));
             case 'I' -> votes.with(node, Votes.vote(name, Answer.ineligible("replica")));
             case '-' -> votes.with(node, Votes.unanswered(name, "no answer"));

@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.options;
 
+import io.camelredlock.core.spi.Digests;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -18,12 +16,7 @@ public final class ClusterId {
     /** Hashes the nodes, ignoring their order. */
     public static String of(List<String> nodes) {
         String sorted = String.join(",", names(nodes));
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(sorted.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, 8);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java platform has SHA-256", impossible);
-        }
+        return Digests.hex("SHA-256", sorted.getBytes(StandardCharsets.UTF_8)).substring(0, 16);
     }
 
     /** The id of clients that still use {@code previousNodes}. An explicit id does not change. */

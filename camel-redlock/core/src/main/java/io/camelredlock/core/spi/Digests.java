@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.core.internal.config;
+package io.camelredlock.core.spi;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * Computes the hashes that stand in for a text: for a key of work that does not fit into a name on Redis, and for a
- * secret token in what operators see. Stateless.
+ * Computes the hashes that stand in for a text, such as a key of work that does not fit into a name on Redis, a
+ * secret token in what operators see, or a script. Stateless.
  */
 public final class Digests {
 
