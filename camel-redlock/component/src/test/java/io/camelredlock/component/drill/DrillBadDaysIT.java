@@ -86,16 +86,38 @@ final class DrillBadDaysIT {
 
     @Test
     @Tag("lengthy")
-    void moveFailedLosesAFileWithEachLease() throws Exception {
+    void moveFailedLosesNoFileWithALease() throws Exception {
         FolderApplication application = new FolderApplication(folder, BUSY + "&moveFailed=bad", 300);
 
-        Report report = application.drill().lostLeases().tolerate(MISSING).run();
+        Report report = application.drill().lostLeases().run();
+
+        assertThat(report.count(MISSING)).isZero();
+        assertThat(report.toString()).doesNotContain("met running work");
+        application.assertNothingRuns();
+    }
+
+    @Test
+    @Tag("lengthy")
+    void aStepThatRemovesItsItemFirstLosesOneWithEachLease() throws Exception {
+        DrillBench bench = new DrillBench(service -> service.setClusterId("drill"));
+        LeaderChangeDrill drill = bench.drill(nodes -> bench.member(
+                nodes,
+                routes -> routes.from("master:items:scheduler:poll?initialDelay=0&delay=1")
+                        .process(exchange -> {
+                            Integer item = bench.source.poll();
+                            if (item != null) {
+                                Thread.sleep(300);
+                                bench.target.add(item);
+                            }
+                        })));
+
+        Report report = drill.lostLeases().tolerate(MISSING).run();
 
         assertThat(Event.values())
                 .filteredOn(event -> report.count(MISSING, event) > 0)
                 .containsExactly(CUT_OFF, REDIS_AWAY, REDIS_EMPTY);
         assertThat(report.longestGap(CRASH)).isZero();
-        application.assertNothingRuns();
+        bench.assertNothingRuns();
     }
 
     @Test
