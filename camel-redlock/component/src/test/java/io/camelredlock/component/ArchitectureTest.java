@@ -64,6 +64,10 @@ final class ArchitectureTest {
             "service",
             "operate",
             "transaction",
+            "outcome",
+            "copies",
+            "activity",
+            "hold",
             "work",
             "outage",
             "steps",
@@ -102,16 +106,11 @@ final class ArchitectureTest {
     static final ArchRule THAT_RULE_RECOGNISES_A_WALK =
             classes().that().haveSimpleName("RouteReader").should().accessTargetWhere(WALKS_A_ROUTE);
 
-    @ArchTest
-    static final ArchRule RINGS_ARE_SMALL = HouseRules.ringsAreSmall();
-
     /** Camel generates the configurers, and each names the class whose options it sets. */
     @ArchTest
     static final ArchRule NO_RING = classes()
             .that()
             .resideInAPackage("io.camelredlock.component..")
-            .and()
-            .resideOutsideOfPackages("..work", "..steps")
             .and(not(
                     resideInAPackage("io.camelredlock.component").and(assignableTo(GeneratedPropertyConfigurer.class))))
             .should(HouseRules.formNoRing());

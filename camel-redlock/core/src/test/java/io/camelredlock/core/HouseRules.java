@@ -116,16 +116,9 @@ public final class HouseRules {
 
     private HouseRules() {}
 
-    /**
-     * A few classes that form one mechanism may call each other. A ban would only hide such a ring behind callbacks.
-     */
-    public static ArchRule ringsAreSmall() {
-        return classes().should(new Rings(4));
-    }
-
     /** No two source files may depend on each other, directly or through others; see {@link Rings}. */
     public static ArchCondition<JavaClass> formNoRing() {
-        return new Rings(1);
+        return new Rings();
     }
 
     /** Takes the folders of a module, lowest first. None may use a later one. */

@@ -22,14 +22,12 @@ import java.util.TreeSet;
  */
 final class Rings extends ArchCondition<JavaClass> {
 
-    private final int largest;
     private final Map<String, Set<String>> uses = new HashMap<>();
     private final Set<String> api = new HashSet<>();
     private final Map<String, Set<String>> reachable = new HashMap<>();
 
-    Rings(int largest) {
-        super("form no ring of more than " + largest + " files");
-        this.largest = largest;
+    Rings() {
+        super("form no ring");
     }
 
     @Override
@@ -53,7 +51,7 @@ final class Rings extends ArchCondition<JavaClass> {
                 .map(name -> name.replaceAll("\\$.*", ""))
                 .distinct()
                 .count();
-        boolean isAllowed = files <= largest || (files == 2 && api.containsAll(ring));
+        boolean isAllowed = files <= 1 || (files == 2 && api.containsAll(ring));
         if (!isAllowed && ring.get(0).equals(type.getName())) {
             events.add(SimpleConditionEvent.violated(type, "These classes form a ring: " + ring));
         }

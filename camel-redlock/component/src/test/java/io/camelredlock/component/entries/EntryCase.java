@@ -29,7 +29,8 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
             // Other work is not protected after its holder has ended.
             return holding.name().contains("STEP")
                     && leaving.name()
-                            .matches("SEDA|SEDA_TO_SEDA|SEDA_FROM_ON_EXCEPTION|TEMPLATE_QUEUES_EXCHANGE|RESEQUENCE");
+                            .matches(
+                                    "SEDA|SEDA_TWICE|SEDA_FROM_SHARED_PARTS|SEDA_TO_SEDA|SEDA_FROM_ON_EXCEPTION|TEMPLATE_QUEUES_EXCHANGE|RESEQUENCE");
         }
         if (leaving == Leaving.AGGREGATE_IN_CALLER && !entering.isCall()) {
             return false; // The holder goes on as soon as a step frees its thread, which makes this AGGREGATE_BY_SIZE.
@@ -39,9 +40,7 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
             // holder.
             return !leaving.name().matches("LATE.*(SPLIT|MULTICAST|RECIPIENTS)|AGGREGATE_IN_CALLER");
         }
-        // The manual rules out a lock step in a copy that outlives an exchange without locks: nothing ends such a copy.
-        boolean outlives = leaving == Leaving.TEMPLATE_FIRES_COPY || leaving == Leaving.LATE_TEMPLATE_COPY;
-        return !(holding.isOfThread() && outlives && entering == Entering.STEP);
+        return true;
     }
 
     /** How many entrants the manual lets in. */

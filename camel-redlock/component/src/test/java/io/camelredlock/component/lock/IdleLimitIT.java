@@ -69,7 +69,6 @@ final class IdleLimitIT extends OneLockContext {
             "discarded-key",
             "resequenced",
             "manual",
-            "late-copy",
             "chosen",
             "pool-discards",
             "pool-discards-part",
@@ -189,8 +188,6 @@ final class IdleLimitIT extends OneLockContext {
         r.from("direct:resequenced").to(lock("resequenced")).to("direct:sort");
         r.from("direct:sort").resequence(r.constant(1)).timeout(2_000).log("sorted");
         r.from("direct:manual").to(lock("manual?scope=manual"));
-        r.from("direct:late-copy").process(exchange -> exchange.setProperty("copy", exchange.copy()));
-        r.from("direct:copy").to(lock("late-copy"));
         r.from("direct:chosen")
                 .to("redlock:chosen?maxHold=" + LIMIT_MILLIS + "ms")
                 .process(work);
@@ -290,7 +287,6 @@ final class IdleLimitIT extends OneLockContext {
         for (String route : List.of("resequenced", "waiting", "discarded", "discarded-key", "manual", "queued")) {
             locks.template().sendBody("direct:" + route, "");
         }
-        locks.template().send("direct:copy", locks.send("direct:late-copy").getProperty("copy", Exchange.class));
         for (String route : List.of(
                 "step",
                 "permit",

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
-import io.camelredlock.component.internal.work.ExchangeLocks;
+import io.camelredlock.component.internal.work.CarriedState;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.recipes.Once;
@@ -46,9 +46,7 @@ final class SenderMakesWayIT extends SendingRoutes {
 
         assertStory("free");
         assertThat(log.text()).doesNotContain("waits for its own lock");
-        assertThat(warnings())
-                .filteredOn(line -> line.contains("asks for it again"))
-                .hasSize(List.of("part", "request", "new exchange").contains(way) ? 0 : 1);
+        assertThat(warnings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -266,7 +264,7 @@ final class SenderMakesWayIT extends SendingRoutes {
                     .to(step + "&synchronous=true&lockName=${header.item}", AUDIT)
                     .process(exchange -> {
                         assertThat(sent).filteredOn(Lease::isValid).containsExactly(sent.get(sent.size() - 1));
-                        assertThat(ExchangeLocks.seenBy(exchange)).hasSizeLessThan(4);
+                        assertThat(CarriedState.holdersOf(exchange)).isLessThan(4);
                     });
         });
 

@@ -4,9 +4,10 @@ package io.camelredlock.component.internal.lock;
 import io.camelredlock.component.HandoverRefusedException;
 import io.camelredlock.component.HandoverRefusedException.Reason;
 import io.camelredlock.component.LockNotHeldException;
-import io.camelredlock.component.internal.work.ExchangeLock;
-import io.camelredlock.component.internal.work.ExchangeLocks;
-import io.camelredlock.component.internal.work.LockPurpose;
+import io.camelredlock.component.internal.hold.Hold;
+import io.camelredlock.component.internal.hold.LockPurpose;
+import io.camelredlock.component.internal.work.ExchangeWork;
+import io.camelredlock.component.internal.work.SeenHolds;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
@@ -40,7 +41,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
 
     /** Ends the lease in this process and puts the hand-over string into the message. */
     StepResult.Pending handOver(LockStepParameters call, Exchange exchange) throws LockNotHeldException {
-        ExchangeLock lock = locks.require(call.resources(), exchange);
+        Hold lock = locks.require(call.resources(), exchange);
         LockRules.refuseHandover(lock);
         LockRules.refusePart(call.resources(), lock);
         if (call.handoverTtl() != null) { // a header may have set it
@@ -53,8 +54,8 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
                     if (failure != null) {
                         throw ExchangeResumer.cause(failure);
                     }
-                    ExchangeLocks.remove(lock, given);
-                    LocalHolder.noteHandedOver(lock.names(), given);
+                    SeenHolds.forget(lock, given);
+                    ExchangeWork.of(given).noteHandedOver(lock.names());
                     ResultHeaders.begin(given, lock.lease().resources());
                     put(text, call.handoverHeader(), given.getMessage());
                 }),
@@ -157,9 +158,9 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
     StepResult adopted(LockStepParameters call, @Nullable Lease lease, @Nullable Throwable failure) {
         return exchange -> {
             if (lease != null) {
-                ExchangeLock lock = locks.register(lease, LockPurpose.lock(lease), settings);
+                Hold lock = locks.register(lease, LockPurpose.lock(lease), settings);
                 ComponentLocks.give(lock, call.resources(), exchange);
-                LocalHolder.noteHandedOver(List.of(), exchange);
+                ExchangeWork.of(exchange).noteHandedOver(List.of());
                 return;
             }
             ResultHeaders.notAcquired(exchange, call.resources());

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
+import io.camelredlock.component.internal.hold.LockClaim;
 import io.camelredlock.component.internal.work.Heir;
-import io.camelredlock.component.internal.work.LockClaim;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

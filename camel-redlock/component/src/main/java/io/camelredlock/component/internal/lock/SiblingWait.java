@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.lock;
 
-import io.camelredlock.component.internal.work.ReentryTurns;
+import io.camelredlock.component.internal.hold.ReentryTurns;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import java.time.Duration;

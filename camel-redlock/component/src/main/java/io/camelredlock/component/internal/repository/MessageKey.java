@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.repository;
 
+import io.camelredlock.component.internal.copies.CopyUnitOfWork;
+import io.camelredlock.component.internal.outcome.WorkEnd;
+import io.camelredlock.component.internal.outcome.WorkOutcome;
 import io.camelredlock.component.internal.steps.IdempotentConsumerStep;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
-import io.camelredlock.component.internal.work.ParallelParts;
-import io.camelredlock.component.internal.work.WorkEnd;
+import io.camelredlock.component.internal.work.OpenWork;
 import io.camelredlock.core.recipes.Once;
 import java.util.Optional;
 import org.apache.camel.Exchange;
@@ -87,14 +89,14 @@ final class MessageKey extends TakenKey {
      * exchange ends.
      */
     void begin(Exchange owner, boolean removeOnFailure, Ends keys) {
-        work = WorkEnd.ofExchange(owner, atEnd(removeOnFailure, keys));
+        work = OpenWork.ofExchange(owner, atEnd(removeOnFailure, keys));
     }
 
     private WorkEnd.Listener atEnd(boolean removeOnFailure, Ends keys) {
         return (outcome, failure) -> {
             // Work that the loss of its lease has cut short must run again, whatever removeOnFailure says.
-            if ((outcome == WorkEnd.Outcome.DONE && !isCutShort())
-                    || (outcome == WorkEnd.Outcome.FAILED && !removeOnFailure && isHeld())) {
+            if ((outcome == WorkOutcome.DONE && !isCutShort())
+                    || (outcome == WorkOutcome.FAILED && !removeOnFailure && isHeld())) {
                 if (!keys.finishInBatch(this, () -> unwritten = true)) {
                     unwritten = true;
                 }
@@ -113,7 +115,7 @@ final class MessageKey extends TakenKey {
     boolean isCompletionOf(Exchange exchange) {
         UnitOfWork holder = unit;
         if (holder != null) {
-            return ParallelParts.isSameUnit(holder, exchange.getUnitOfWork());
+            return CopyUnitOfWork.isSameUnit(holder, exchange.getUnitOfWork());
         }
         return isCompletedBy(exchange) || (completedBy == null && super.isCompletionOf(exchange));
     }
@@ -137,7 +139,9 @@ final class MessageKey extends TakenKey {
     @Override
     boolean waitsFor(Exchange exchange) {
         WorkEnd begun = work;
-        return waitsForThisThread() || isOwnedBy(exchange) || (begun != null && begun.isSeenBy(exchange));
+        return waitsForThisThread()
+                || isOwnedBy(exchange)
+                || (begun != null && OpenWork.in(exchange).contains(begun));
     }
 
     @Override

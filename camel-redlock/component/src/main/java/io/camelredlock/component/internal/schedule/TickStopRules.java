@@ -2,7 +2,7 @@
 package io.camelredlock.component.internal.schedule;
 
 import io.camelredlock.component.internal.camel.RouteStopState;
-import io.camelredlock.component.internal.work.WorkEnd;
+import io.camelredlock.component.internal.outcome.WorkOutcome;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
@@ -45,11 +45,10 @@ final class TickStopRules {
     }
 
     /** Whether a stop ended the work, so that the tick must run again. A tick that failed by itself must not. */
-    boolean haveCutOff(WorkEnd.Outcome outcome, @Nullable Throwable failure) {
+    boolean haveCutOff(WorkOutcome outcome, @Nullable Throwable failure) {
         if (areStopping()) {
             // A forced stop ends loops and splits early, and not each of them leaves an exception behind.
-            return outcome != WorkEnd.Outcome.DONE
-                    || context.getShutdownStrategy().isForceShutdown();
+            return outcome != WorkOutcome.DONE || context.getShutdownStrategy().isForceShutdown();
         }
         boolean wasAborted = ObjectHelper.getException(RejectedExecutionException.class, failure) != null
                 || ObjectHelper.getException(InterruptedException.class, failure) != null;

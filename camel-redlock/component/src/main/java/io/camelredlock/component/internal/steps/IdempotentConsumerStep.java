@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.steps;
 
-import io.camelredlock.component.internal.work.ExchangeLocks;
-import io.camelredlock.component.internal.work.WorkEnd;
+import io.camelredlock.component.internal.outcome.WorkEnd;
+import io.camelredlock.component.internal.work.OpenWork;
+import io.camelredlock.component.internal.work.SeenHolds;
 import java.util.Optional;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
@@ -77,7 +78,7 @@ public final class IdempotentConsumerStep extends StepWrapper {
 
         /** Begins work that is confined to the steps of the idempotentConsumer. */
         public WorkEnd begin(Exchange exchange, WorkEnd.Listener listener) {
-            WorkEnd begun = WorkEnd.ofBlock(exchange, listener);
+            WorkEnd begun = OpenWork.ofBlock(exchange, listener);
             work = begun;
             return begun;
         }
@@ -85,7 +86,7 @@ public final class IdempotentConsumerStep extends StepWrapper {
         private void leave(Exchange exchange) {
             WorkEnd begun = work;
             if (begun != null) {
-                ExchangeLocks.abandonIfStillWorking(exchange);
+                SeenHolds.abandonIfStillWorking(exchange);
                 begun.leaveBlock(exchange, !isRemoveOnFailure());
             }
         }

@@ -2,13 +2,16 @@
 package io.camelredlock.component.internal.steps;
 
 import io.camelredlock.component.internal.outline.StepDefinitions;
-import io.camelredlock.component.internal.work.ExchangeLocks;
-import io.camelredlock.component.internal.work.ParallelParts;
+import io.camelredlock.component.internal.work.ExchangeHolds;
+import io.camelredlock.component.internal.work.ExchangeWork;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.apache.camel.processor.Enricher;
 import org.apache.camel.processor.LoopProcessor;
 import org.apache.camel.processor.MulticastProcessor;
+import org.apache.camel.processor.RecipientList;
+import org.apache.camel.processor.loadbalancer.FailOverLoadBalancer;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 
 /**
@@ -40,10 +43,20 @@ final class SharedUnitOfWorkStep extends DelegateAsyncProcessor {
         return plain instanceof LoopProcessor loop && loop.isCopy() ? new SharedUnitOfWorkStep(step, true) : step;
     }
 
+    /** Whether the step runs copies in the unit of work of their original, and may drop their properties afterwards. */
+    static boolean sharesUnit(Processor plain) {
+        return (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork())
+                || StepDefinitions.recipientListIn(plain)
+                        .filter(RecipientList::isShareUnitOfWork)
+                        .isPresent()
+                || (plain instanceof Enricher enrich && enrich.isShareUnitOfWork())
+                || plain instanceof FailOverLoadBalancer;
+    }
+
     @Override
     public boolean process(Exchange exchange, AsyncCallback callback) {
-        Runnable afterParts = ExchangeLocks.shareWithParts(exchange, sequential);
-        AsyncCallback after = sequential ? callback : ParallelParts.begin(exchange, callback);
+        Runnable afterParts = ExchangeHolds.shareWithParts(exchange, sequential);
+        AsyncCallback after = sequential ? callback : ExchangeWork.beginParallelParts(exchange, callback);
         return super.process(exchange, done -> {
             afterParts.run();
             after.done(done);

@@ -3,7 +3,11 @@ package io.camelredlock.component.internal.work;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.camelredlock.component.OnLost;
-import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
+import io.camelredlock.component.internal.copies.ExchangeLineage;
+import io.camelredlock.component.internal.copies.StepInProgress;
+import io.camelredlock.component.internal.hold.Hold;
+import io.camelredlock.component.internal.hold.ReentryTurn;
+import io.camelredlock.component.internal.hold.ReentryTurns;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +45,7 @@ public final class HaltedWork {
     private static final int MAX_LOOKS = 1_000;
 
     @GuardedBy("ALL")
-    private static final Map<ExchangeLock, HaltedWork> ALL = new WeakHashMap<>();
+    private static final Map<Hold, HaltedWork> ALL = new WeakHashMap<>();
 
     private static volatile boolean exists;
 
@@ -86,22 +90,22 @@ public final class HaltedWork {
 
     /** Notes that a step has ended, or that a loss has refused it. */
     public static void afterStep(Exchange exchange) {
-        List<ExchangeLock> lost = ExchangeLocks.lost(exchange);
+        List<Hold> lost = SeenHolds.lost(exchange);
         for (int i = 0; i < lost.size(); i++) { // An iterator would be allocated after every step.
-            of(lost.get(i)).ifPresent(work -> work.stand(ExchangeLineage.of(exchange), null, true));
+            of(lost.get(i)).ifPresent(work -> work.stand(ExchangeWork.lineageOf(exchange), null, true));
         }
     }
 
     /** Notes that a step has begun. */
     public static void inStep(Exchange exchange, boolean isOfHandler) {
-        List<ExchangeLock> lost = ExchangeLocks.lost(exchange);
+        List<Hold> lost = SeenHolds.lost(exchange);
         for (int i = 0; i < lost.size(); i++) {
-            ExchangeLock lock = lost.get(i);
+            Hold lock = lost.get(i);
             of(lock).ifPresent(work -> work.begin(lock, exchange, isOfHandler));
         }
     }
 
-    private static Optional<HaltedWork> of(ExchangeLock lock) {
+    private static Optional<HaltedWork> of(Hold lock) {
         if (lock.rules().onLost() != OnLost.fail
                 || !lock.purpose().isOfLockStep()
                 || !lock.claim().isActive()) {
@@ -114,7 +118,7 @@ public final class HaltedWork {
     }
 
     /** Returns the halted work of all engines by its lock. Empty while Redis is well. */
-    static Map<ExchangeLock, HaltedWork> all() {
+    static Map<Hold, HaltedWork> all() {
         if (!exists) {
             return Map.of();
         }
@@ -125,11 +129,10 @@ public final class HaltedWork {
         }
     }
 
-    private void begin(ExchangeLock lock, Exchange exchange, boolean isOfHandler) {
-        ExchangeLineage lineage = ExchangeLineage.of(exchange);
-        StepInProgress step = StepInProgress.of(exchange);
-        boolean handles =
-                step != null && isHandling(step, lineage, isOfHandler || ErrorHandlerDetection.isInHandler(exchange));
+    private void begin(Hold lock, Exchange exchange, boolean isOfHandler) {
+        ExchangeLineage lineage = ExchangeWork.lineageOf(exchange);
+        StepInProgress step = ExchangeWork.stepOf(exchange);
+        boolean handles = step != null && isHandling(step, lineage, isOfHandler || HandlerSteps.isInHandler(exchange));
         if (!handles && lock.isCutShort()) {
             hasGoneOn = true;
         }
@@ -167,7 +170,7 @@ public final class HaltedWork {
      *
      * @param mayBlock whether it may give a handler a moment to begin its wait
      */
-    Optional<BooleanSupplier> turnOfCaller(ExchangeLock lock, boolean mayBlock) {
+    Optional<BooleanSupplier> turnOfCaller(Hold lock, boolean mayBlock) {
         Optional<Place> own =
                 placesWithin(lock).stream().filter(Place::isOfCaller).findAny();
         if (own.isPresent()) {
@@ -187,7 +190,7 @@ public final class HaltedWork {
     }
 
     /** Leaves out copies that code has made, because that code may work beside them. */
-    private List<Place> placesWithin(ExchangeLock lock) {
+    private List<Place> placesWithin(Hold lock) {
         ReentryTurns turns = lock.turns();
         return places().stream()
                 .filter(place -> turns.isOwnerWaitingFor(place.turn()))
@@ -195,22 +198,22 @@ public final class HaltedWork {
                 .toList();
     }
 
-    private List<Place> handling(ExchangeLock lock) {
+    private List<Place> handling(Hold lock) {
         return hasAskedItself || !lock.isCutShort() ? List.of() : placesWithin(lock);
     }
 
-    private List<Place> awaitingReply(ExchangeLock lock) {
+    private List<Place> awaitingReply(Hold lock) {
         return handling(lock).stream().filter(Place::awaitsReply).toList();
     }
 
     /** A retry can reach its lock step before its sender has begun to wait. No event tells of that, so this polls. */
-    private void settle(ExchangeLock lock) {
+    private void settle(Hold lock) {
         for (int look = 0; look < MAX_LOOKS && isUndecided(lock); look++) {
             LockSupport.parkNanos(1_000_000);
         }
     }
 
-    private boolean isUndecided(ExchangeLock lock) {
+    private boolean isUndecided(Hold lock) {
         return handling(lock).stream()
                 .filter(Place::hasThread)
                 .map(place -> place.lineage().thread())
@@ -218,7 +221,7 @@ public final class HaltedWork {
     }
 
     /** Whether no sender, entrant or other part works beside those that stand at these places. */
-    private static boolean isAlone(ExchangeLock lock, List<Place> halted) {
+    private static boolean isAlone(Hold lock, List<Place> halted) {
         Set<String> exchangeIds = new HashSet<>();
         halted.forEach(place -> place.lineage().withWholes().forEach(exchangeIds::add));
         return halted.stream().anyMatch(place -> lock.turns().wouldAdmit(place.turn()))

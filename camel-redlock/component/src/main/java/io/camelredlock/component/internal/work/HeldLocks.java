@@ -1,33 +1,52 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
-import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
+import io.camelredlock.component.internal.hold.Hold;
+import io.camelredlock.component.internal.hold.TransactionHolds;
+import io.camelredlock.component.internal.hold.Use;
+import io.camelredlock.component.internal.hold.UseSet;
 import io.camelredlock.component.internal.transaction.CurrentTransaction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the locks under which an exchange runs: its own, those of the originals that wait for it, its shares, and those
- * that its transaction keeps. A batch may have thousands, so it finds only the newest few of each kind.
+ * Finds the locks that stay held while an exchange waits: its own, those of the originals that wait for it, those that
+ * it has sent to a queue, and those that its transaction keeps. A batch may have thousands, so it finds only the newest
+ * few of each kind.
  */
 public final class HeldLocks {
 
     private HeldLocks() {}
 
-    /** Returns the names of locks that stay held while the exchange waits. Empty only if there are none. */
+    /** Returns the names of such locks. Empty only if there are none. */
     public static List<String> namesAround(Exchange exchange) {
-        KeptLocks kept = KeptLocks.of(exchange);
-        if (kept == null && ExchangeLocks.seenBy(exchange).isEmpty() && !SenderShares.exist()) {
+        TransactionHolds kept = ofTransaction(exchange);
+        if (kept == null && ExchangeWork.find(exchange) == null) {
             return List.of();
         }
         List<String> names = new ArrayList<>(kept == null ? List.of() : kept.someNames());
         of(exchange).forEach(lock -> names.addAll(lock.names()));
-        SenderShares.heldUpBy(exchange)
-                .forEach(share -> names.addAll(share.lock().names()));
-        return names.stream().distinct().toList();
+        SenderMakesWay.sent(exchange, UseSet::newestOpen).stream()
+                .filter(use -> use.hold().purpose().isOfLockStep())
+                .forEach(use -> names.addAll(use.hold().names()));
+        return names.isEmpty() ? List.of() : names.stream().distinct().toList();
+    }
+
+    /** Returns the locks of a transaction that runs on this thread, or waits for the exchange. Null if it has none. */
+    public static @Nullable TransactionHolds ofTransaction(Exchange exchange) {
+        TransactionHolds locks = TransactionHolds.ofThread();
+        ExchangeWork work = locks == null ? ExchangeWork.find(exchange) : null;
+        if (work != null && work.kept != null) {
+            String caller = work.kept.exchangeId();
+            boolean isAwaited = caller.equals(exchange.getExchangeId())
+                    || (ExchangeCopyKinds.isAwaited(exchange)
+                            && work.lineage(exchange).isAwaitedBy(caller));
+            locks = isAwaited ? work.kept.locks() : null;
+        }
+        return locks == null || locks.isEmpty() ? null : locks;
     }
 
     /**
@@ -35,41 +54,18 @@ public final class HeldLocks {
      * an error handler is exempt, because it may be all that saves the message.
      */
     public static void checkAtCommit(Exchange exchange) {
-        if (!ExchangeLocks.seenBy(exchange).isEmpty() && !ErrorHandlerDetection.isInHandler(exchange)) {
+        if (SeenHolds.exist(exchange) && !HandlerSteps.isInHandler(exchange)) {
             of(exchange).forEach(lock -> lock.checkAtCommit(CurrentTransaction.current(exchange)));
         }
     }
 
-    /** Counts a part among the {@link RunningParts} of the locks around it, until its present step ends. */
-    public static void notePart(Exchange exchange) {
-        if (ExchangeCopyKinds.isPart(exchange)
-                && !ExchangeLocks.seenBy(exchange).isEmpty()) {
-            StepInProgress.ifPart(
-                    exchange,
-                    (step, split) -> ExchangeLocks.seenBy(exchange).forEach(level -> level.parts.add(step, split)));
-        }
-    }
-
-    /** Counts the present step of the exchange among the {@link OpenSteps} of the locks around it. */
-    public static void noteStep(Exchange exchange, BooleanSupplier mayDropExchange) {
-        List<ExchangeLocks> levels = ExchangeLocks.seenBy(exchange);
-        StepInProgress step = levels.isEmpty() ? null : StepInProgress.of(exchange);
-        for (int i = 0; step != null && i < levels.size(); i++) {
-            levels.get(i).steps.begin(step, mayDropExchange);
-            levels.get(i).carrier.noteCopy(exchange);
-        }
-    }
-
-    public static void noteEndOfStep(Exchange exchange, List<ExchangeLocks> levels) {
-        for (int i = 0; i < levels.size(); i++) {
-            levels.get(i).steps.end(exchange);
-        }
-    }
-
-    private static List<ExchangeLock> of(Exchange exchange) {
-        return ExchangeLocks.newest(exchange).stream()
-                .filter(lock -> lock.purpose().isOfLockStep() && !lock.isLost())
-                .filter(lock -> lock.isOwnedBy(exchange) || lock.turns().waitsFor(exchange))
+    private static List<Hold> of(Exchange exchange) {
+        return SeenHolds.seen(exchange, UseSet::newestOpen).stream()
+                .filter(use ->
+                        use.hold().purpose().isOfLockStep() && !use.hold().isLost() && !use.isGivenUp())
+                .filter(use -> use.activity().isOwnedBy(exchange)
+                        || use.hold().turns().waitsFor(ExchangeWork.lineageOf(exchange)))
+                .map(Use::hold)
                 .toList();
     }
 }

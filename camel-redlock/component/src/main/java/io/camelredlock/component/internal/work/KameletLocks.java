@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.internal.hold.RouteShapeWarnings;
 import org.apache.camel.Exchange;
 import org.apache.camel.Route;
 

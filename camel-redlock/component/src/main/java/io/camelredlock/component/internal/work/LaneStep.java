@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.work;
 
+import io.camelredlock.component.internal.activity.Lanes;
+import io.camelredlock.component.internal.hold.HoldingExchange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -66,23 +68,28 @@ public final class LaneStep {
         return sendsAnywhere ? Lanes.REPLIES : null;
     }
 
-    /** Notes that any step under these locks takes the calling thread, with 1, or returns it, with -1. */
-    public static void count(List<ExchangeLocks> held, int change) {
-        for (int i = 0; i < held.size(); i++) { // An iterator would be allocated for every step.
-            held.get(i).lanes.countStep(change);
-        }
+    /** Notes the thread of an exchange that has just begun, or has just entered a lane. */
+    public static void noteThread(ExchangeWork work, Exchange exchange) {
+        work.trail = work.trail.onThread(exchange);
+    }
+
+    /** Returns the lanes to which the thread of the exchange may belong. Call this on that thread. */
+    public static Lanes.Position positionOf(Exchange exchange) {
+        ExchangeWork work = ExchangeWork.find(exchange);
+        return new Lanes.Position(exchange, work == null ? Lanes.Trail.NONE : work.trail);
     }
 
     /** Notes on the exchange and on its locks that it begins this step. Returns the callback for the step. */
-    public AsyncCallback begin(Exchange exchange, AsyncCallback callback) {
-        Lanes.Visit visit = Lanes.enter(lane, exchange);
-        List<ExchangeLocks> held = ExchangeLocks.seenBy(exchange);
+    public AsyncCallback begin(ExchangeWork work, AsyncCallback callback) {
+        Lanes.Visit visit = new Lanes.Visit(lane);
+        work.trail = work.trail.into(visit);
+        List<HoldingExchange> held = work.holders();
         if (held.isEmpty()) {
             return callback;
         }
-        held.forEach(locks -> locks.lanes.visits.add(visit));
+        held.forEach(holder -> holder.activity.lanes.visits.add(visit));
         return done -> {
-            held.forEach(locks -> locks.lanes.leave(visit));
+            held.forEach(holder -> holder.activity.lanes.leave(visit));
             callback.done(done);
         };
     }

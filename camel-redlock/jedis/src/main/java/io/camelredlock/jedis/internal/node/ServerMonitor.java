@@ -114,8 +114,7 @@ final class ServerMonitor {
     }
 
     private void moveSubscriptions() {
-        parts.subscriptions()
-                .follow(new Subscriptions.Target(binding.address(), runId, connection.credentials()));
+        parts.subscriptions().follow(new Subscriptions.Target(binding.address(), runId, connection.credentials()));
     }
 
     private NodeInfo identify(NodeInfo found) {

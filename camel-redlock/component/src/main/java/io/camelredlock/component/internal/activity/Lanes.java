@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.activity;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.camelredlock.component.internal.camel.EndpointInspector;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.camel.Endpoint;
+import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The <i>lanes</i> in which the holder of some locks waits for a thread, or the thread that it has. A lane is a queue
+ * or pool of this process. It has few threads, so exchanges that block them while they wait for a lock can keep its
+ * holder out. Thread-safe.
+ *
+ * <p>A queue's lane is its URI, and a pool's is its executor or its step. The threads on which producers deliver
+ * replies count as one lane, because Camel does not show which producers share them.
+ */
+public final class Lanes {
+
+    public static final Object REPLIES = new Object();
+
+    /** One run of a step that leads into a lane. All parts of a split have the same. */
+    public static final class Visit {
+
+        final Object lane;
+
+        public Visit(Object lane) {
+            this.lane = lane;
+        }
+    }
+
+    /** A step may go on where it began, as a send does without a reply. The earlier visit then still applies. */
+    record LastEntry(
+            Visit visit, Thread enteredOn, @Nullable Visit earlier) {}
+
+    /** The thread on which an exchange of the source has begun, or to which a visit has led it. */
+    record KnownThread(
+            Thread thread,
+            @Nullable Endpoint source,
+            @Nullable Visit visit) {
+
+        boolean appliesTo(Exchange exchange, @Nullable Visit last) {
+            return Objects.equals(visit, last) && Objects.equals(source, exchange.getFromEndpoint());
+        }
+    }
+
+    /** The lanes and threads that an exchange has passed last. Call its methods on the thread of that exchange. */
+    public record Trail(@Nullable LastEntry last, @Nullable KnownThread known) {
+        public static final Trail NONE = new Trail(null, null);
+
+        /** Notes the thread of an exchange that has just begun, or has just entered a lane. */
+        public Trail onThread(Exchange exchange) {
+            return known != null && known.appliesTo(exchange, visit())
+                    ? this
+                    : new Trail(last, new KnownThread(Thread.currentThread(), exchange.getFromEndpoint(), visit()));
+        }
+
+        /** Notes that the exchange begins a step that leads into a lane. */
+        public Trail into(Visit next) {
+            return new Trail(new LastEntry(next, Thread.currentThread(), visit()), known);
+        }
+
+        private @Nullable Visit visit() {
+            if (last == null) {
+                return null;
+            }
+            return last.enteredOn().equals(Thread.currentThread()) ? last.earlier() : last.visit();
+        }
+    }
+
+    /** The lanes to which the thread of a waiter may belong: that of its last change of thread, and its source. */
+    public static final class Position {
+
+        private final @Nullable Visit visit;
+        private final @Nullable String source;
+        private final boolean isInUnknownPool;
+
+        public Position(Exchange exchange, Trail trail) {
+            visit = trail.visit();
+            source = ofQueue(exchange.getFromEndpoint());
+            KnownThread known = trail.known();
+            isInUnknownPool = known != null
+                    && known.appliesTo(exchange, visit)
+                    && !known.thread().equals(Thread.currentThread());
+        }
+
+        public boolean isInLane() {
+            return visit != null || source != null;
+        }
+
+        /** Whether something else than a known step has changed the thread, such as a bean's future or a redelivery. */
+        public boolean isInUnknownPool() {
+            return isInUnknownPool;
+        }
+
+        /** Whether a producer has delivered a reply on this thread. */
+        public boolean followsReply() {
+            return visit != null && visit.lane.equals(REPLIES);
+        }
+
+        private boolean blocks(Object lane) {
+            return lane.equals(source) || (visit != null && lane.equals(visit.lane));
+        }
+    }
+
+    /** The steps that the holder or one of its copies has begun and not ended. */
+    public final Queue<Visit> visits = new ConcurrentLinkedQueue<>();
+
+    /** The queue to which the locks have moved, until their new exchange begins. */
+    private volatile @Nullable String queue;
+
+    /** How many steps of the holder and its copies have a thread now. */
+    private final AtomicInteger running = new AtomicInteger();
+
+    private volatile @Nullable Thread latestThread;
+
+    /** Counts the changes of all these, so that only waiters need to read the clock. */
+    private final AtomicInteger moves = new AtomicInteger();
+
+    @GuardedBy("this")
+    private int seenMoves = -1;
+
+    @GuardedBy("this")
+    private long seenAtNanos;
+
+    private final OpenSteps steps;
+
+    Lanes(OpenSteps steps) {
+        this.steps = steps;
+    }
+
+    public void countStep(int change) {
+        moves.incrementAndGet();
+        running.addAndGet(change);
+        if (change > 0) {
+            latestThread = Thread.currentThread();
+        }
+    }
+
+    public void leave(Visit visit) {
+        moves.incrementAndGet();
+        visits.remove(visit);
+    }
+
+    /** Returns the thread of the latest step, while one is open. A recipientList sends there after it has returned. */
+    public Optional<Thread> thread() {
+        return running.get() > 0 || !visits.isEmpty() ? Optional.ofNullable(latestThread) : Optional.empty();
+    }
+
+    public boolean isOnThread() {
+        return running.get() > 0;
+    }
+
+    /** Whether the holder is neither on a thread nor in a lane. */
+    public boolean isOutOfSight() {
+        return running.get() == 0 && queue == null && visits.isEmpty();
+    }
+
+    /** Whether the holder has returned its thread, and waits for a producer's reply. */
+    public boolean awaitsReply() {
+        return running.get() == 0 && visits.stream().anyMatch(visit -> visit.lane.equals(REPLIES));
+    }
+
+    /** Whether the holder waits for Camel to repeat a failed step. */
+    public boolean awaitsRedelivery() {
+        return steps.awaitRedelivery();
+    }
+
+    /** Whether the waiters together have seen the holder in the same place for that long. */
+    public synchronized boolean hasStoodStill(Duration time, long nowNanos) {
+        int present = moves.get();
+        if (present != seenMoves) {
+            seenMoves = present;
+            seenAtNanos = nowNanos;
+        }
+        return nowNanos - seenAtNanos >= time.toNanos();
+    }
+
+    /** Notes that the holder is about to be put into the queue. */
+    public void queueIn(String uri) {
+        queue = uri;
+    }
+
+    /** Notes that the exchange which has the locks runs a step. */
+    void arrive() {
+        moves.incrementAndGet();
+        queue = null;
+    }
+
+    /** Whether the holder needs the thread of the waiter. A split does not need it from its own part. */
+    public boolean need(Position waiter) {
+        String queued = queue;
+        return (queued != null && waiter.blocks(queued))
+                || visits.stream().anyMatch(visit -> !visit.equals(waiter.visit) && waiter.blocks(visit.lane));
+    }
+
+    public static @Nullable String ofQueue(@Nullable Endpoint queue) {
+        return queue != null && EndpointInspector.isOf(queue, "seda", "disruptor") ? queue.getEndpointBaseUri() : null;
+    }
+}

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.hold;
+
+import io.camelredlock.component.internal.activity.ExchangeActivity;
+import io.camelredlock.component.internal.copies.ExchangeLineage;
+import io.camelredlock.component.internal.hold.ReentryCount.LockEntry;
+import io.camelredlock.component.internal.transaction.WatchedTransaction;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The use of one {@link Hold} by one exchange, and by the copies that run in its unit of work. Thread-safe.
+ *
+ * <p>It counts how often they have entered the lease, through a lock step or the block of a policy. Only what a lock
+ * step has entered follows a send to a queue. The exchange is then a <i>sender</i>: it keeps the lease held, but may no
+ * longer enter or extend it, or hand it over.
+ */
+public final class Use implements Hold.User {
+
+    private final Hold hold;
+    private final ExchangeActivity activity;
+    private final ReentryCount entries;
+    private final BooleanSupplier isAtWork;
+    private final CompletableFuture<?> finished = new CompletableFuture<>();
+    private final boolean hasAcquired;
+
+    /** The round of the loop in which the exchange has acquired the lease. Null outside a loop. */
+    private final @Nullable Object round;
+
+    /** The queues through which the lease has reached the exchange. */
+    private Set<String> queues = Set.of();
+
+    private final AtomicInteger stepEntries = new AtomicInteger();
+    private final AtomicInteger blocks = new AtomicInteger();
+    private final AtomicInteger sends = new AtomicInteger();
+    private final AtomicBoolean hasLeft = new AtomicBoolean();
+    private volatile boolean beganWithBlock;
+    private volatile boolean isGivenUp;
+
+    private Use(Hold hold, ExchangeActivity activity, int inherited, boolean hasAcquired, @Nullable Object round) {
+        this.hold = hold;
+        this.activity = activity;
+        this.entries = hold.entriesFrom(inherited);
+        this.isAtWork = activity.watch();
+        this.hasAcquired = hasAcquired;
+        this.round = round;
+    }
+
+    /** Begins the use by the exchange that has acquired the lease. */
+    public static Use ofAcquirer(Hold hold, ExchangeActivity activity, Exchange exchange) {
+        Use use = new Use(hold, activity, 0, true, exchange.getProperty(ExchangePropertyKey.LOOP_INDEX));
+        use.stepEntries.set(1);
+        if (!hold.isManual()) {
+            use.entries.enter(LockEntry.of(exchange));
+        }
+        use.join(true);
+        return use;
+    }
+
+    /** Begins the use by an exchange that enters another one's lease, as that of a lock with manual scope. */
+    public static Use ofVisitor(Hold hold, ExchangeActivity activity) {
+        Use use = new Use(hold, activity, 0, false, null);
+        use.join(false);
+        return use;
+    }
+
+    /** Begins the use by the exchange that this one sends to a queue. Empty if the hold has ended. */
+    public Optional<Use> sendTo(ExchangeActivity queued, String queue) {
+        Use next = new Use(hold, queued, Math.max(0, entries.count() - blocks.get()), false, null);
+        next.stepEntries.set(1);
+        next.queues = hasPassed(queue)
+                ? queues
+                : Stream.concat(queues.stream(), Stream.of(queue)).collect(Collectors.toUnmodifiableSet());
+        if (!next.join(true)) {
+            return Optional.empty();
+        }
+        sends.incrementAndGet();
+        return Optional.of(next);
+    }
+
+    /** Takes back a send that the queue has refused. */
+    public void undoSend() {
+        sends.decrementAndGet();
+    }
+
+    private boolean join(boolean isHolder) {
+        if (!hold.join(this)) {
+            return false;
+        }
+        hold.claim().watch(activity.parts);
+        if (isHolder) {
+            hold.turns().addHolder(this);
+        }
+        return true;
+    }
+
+    public Hold hold() {
+        return hold;
+    }
+
+    public ReentryCount entries() {
+        return entries;
+    }
+
+    @Override
+    public ExchangeActivity activity() {
+        return activity;
+    }
+
+    @Override
+    public ExchangeLineage lineage() {
+        return activity.lineage;
+    }
+
+    @Override
+    public boolean isAtWork() {
+        return isAtWork.getAsBoolean();
+    }
+
+    /** Counts a further entry. It is that of a lock step, unless {@link #beginBlock} follows. */
+    public void enter(Exchange exchange) {
+        entries.enter(LockEntry.of(exchange));
+        stepEntries.incrementAndGet();
+    }
+
+    /** Turns the latest entry into that of a policy's block, which no send takes along. */
+    public void beginBlock() {
+        beganWithBlock |= stepEntries.decrementAndGet() == 0;
+        blocks.incrementAndGet();
+    }
+
+    /** Leaves the entry of a block, and returns whether the exchange needs the lease no longer. */
+    public boolean endBlock(Exchange exchange) {
+        blocks.decrementAndGet();
+        return entries.leaveBlock(exchange.getExchangeId()) && (hold.isManual() || (beganWithBlock && !hasSent()));
+    }
+
+    /** Whether the next send takes the lease along. Only the first one does that with a tick or a key. */
+    public boolean followsSend() {
+        return isOpen() && stepEntries.get() > 0 && (hold.purpose().isOfLockStep() || !hasSent());
+    }
+
+    public boolean hasSent() {
+        return sends.get() > 0;
+    }
+
+    /** False within a block, whose steps go on as the holder. A manual lock belongs to nobody in particular. */
+    @Override
+    public boolean isSender() {
+        return hasSent() && blocks.get() == 0 && !hold.isManual();
+    }
+
+    /** Whether the exchange may enter, extend and hand over the lease. */
+    public boolean isOwnedBy(Exchange exchange) {
+        return hold.isManual() || (!isSender() && !hasLeft() && activity.isOwnedBy(exchange));
+    }
+
+    public boolean hasAcquired() {
+        return hasAcquired;
+    }
+
+    public boolean isEnteredAgain() {
+        return stepEntries.get() > 1;
+    }
+
+    public boolean hasPassed(String queue) {
+        return queues.contains(queue);
+    }
+
+    public boolean isOfOtherRound(Exchange exchange) {
+        Object present = exchange.getProperty(ExchangePropertyKey.LOOP_INDEX);
+        return round != null && present != null && !round.equals(present);
+    }
+
+    public boolean isOpen() {
+        return !hasLeft() && !hold.isEnded();
+    }
+
+    public boolean hasLeft() {
+        return hasLeft.get();
+    }
+
+    /** Whether the exchange has chosen to go on without the lease, so that its loss or end does not concern it. */
+    public boolean isGivenUp() {
+        return isGivenUp;
+    }
+
+    @Override
+    public CompletableFuture<?> finished() {
+        return finished;
+    }
+
+    /** Lets the next holder enter, although the lease may still be held for this exchange. */
+    public void finish() {
+        finished.complete(null);
+    }
+
+    @Override
+    public void giveUp() {
+        giveUp(null);
+    }
+
+    public void giveUp(@Nullable WatchedTransaction keeper) {
+        isGivenUp = true;
+        end(keeper);
+    }
+
+    /**
+     * Leaves the hold. A transaction takes the place of the exchange: the given one, or else the one in which the
+     * exchange has acquired the lock, if that is still open.
+     */
+    public void end(@Nullable WatchedTransaction keeper) {
+        if (hasLeft.getAndSet(true)) {
+            return;
+        }
+        WatchedTransaction next = keeper == null && hasAcquired ? hold.neededBy() : keeper;
+        if (next != null && hold.endsWithUsers() && hold.purpose().isOfLockStep() && !hold.isBorrowed()) {
+            TransactionHolds.keep(hold, next);
+        }
+        hold.claim().forgetUnlessLost(activity.parts);
+        hold.leave(this);
+        finish();
+    }
+}

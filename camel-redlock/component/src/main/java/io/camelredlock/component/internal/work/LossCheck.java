@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import io.camelredlock.component.internal.camel.ErrorHandlerDetection;
+import io.camelredlock.component.internal.hold.Hold;
+import io.camelredlock.core.LeaseLostException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.camel.Exchange;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Fails an exchange that has lost its lock, before one step. A listener cannot do this, because it would change an
+ * exchange that another thread is processing. Thread-safe.
+ */
+public final class LossCheck {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LossCheck.class);
+
+    private final AtomicBoolean warned;
+
+    public LossCheck(AtomicBoolean warned) {
+        this.warned = warned;
+    }
+
+    /** Like {@link #refuses}, but lets the steps of error handlers run. */
+    public boolean refusesStep(ExchangeWork work, StepFacts step, Exchange exchange) {
+        if (work.holders().isEmpty() || step.isForFailures()) {
+            return false;
+        }
+        if (!step.isOfHandler()) {
+            HandlerSteps.beforeOrdinaryStep(work, exchange);
+        }
+        boolean refuses = !HandlerSteps.isInErrorHandler(exchange) && refuses(exchange);
+        if (refuses) {
+            HaltedWork.afterStep(exchange);
+        }
+        return refuses;
+    }
+
+    /** Fails the exchange if it has lost a lock, and returns whether it did. */
+    public boolean refuses(Exchange exchange) {
+        List<Hold> lost = SeenHolds.lost(exchange);
+        Optional<LeaseLostException> loss = lost.isEmpty() ? Optional.empty() : takeUnreported(lost, exchange);
+        if (loss.isEmpty()) {
+            warnOfCopy(exchange);
+            return false;
+        }
+        ErrorHandlerDetection.failWithoutRedelivery(exchange, loss.get());
+        return true;
+    }
+
+    /**
+     * Returns a loss that the exchange has not failed with yet, and records it. The same loss counts again if Camel
+     * redelivers the step that reported it, or a step around that one.
+     */
+    private Optional<LeaseLostException> takeUnreported(List<Hold> lost, Exchange exchange) {
+        ExchangeWork work = ExchangeWork.of(exchange);
+        ReportedLosses reported = work.reportedLosses;
+        boolean again = reported.by() != null
+                && ((reported.by() == this && exchange.getMessage().getHeader(Exchange.REDELIVERED) != null)
+                        || redeliveries(exchange) > reported.redeliveries());
+        for (Hold lock : lost) {
+            // The steps of onCompletion must run even if the route has lost a lock, unless they acquired it themselves.
+            boolean counts = lock.isOfCompletion() || !ErrorHandlerDetection.isInCompletion(exchange);
+            Optional<LeaseLostException> loss = counts ? lock.loss() : Optional.empty();
+            if (loss.isPresent() && (again || !reported.holds().contains(lock))) {
+                work.reportedLosses = reported.and(lock, this, redeliveries(exchange));
+                return loss;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static int redeliveries(Exchange exchange) {
+        return exchange.getMessage().getHeader(Exchange.REDELIVERY_COUNTER) instanceof Integer count ? count : 0;
+    }
+
+    /** Warns once that a copy has outlived the lock of its original. */
+    private void warnOfCopy(Exchange exchange) {
+        boolean outlives = !warned.get() && SeenHolds.outlivesOriginal(exchange) && !HandlerSteps.isInHandler(exchange);
+        if (outlives && warned.compareAndSet(false, true)) {
+            LOG.warn(
+                    "Exchange {} continues after its lock was released: copies made by wireTap or aggregate do not"
+                            + " keep the lock of the original. That is harmless for a note, or other work that needs no"
+                            + " lock. This warning appears only once",
+                    exchange.getExchangeId());
+        }
+    }
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.work;
+
+import io.camelredlock.component.RedlockConstants;
+import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
+import io.camelredlock.component.internal.camel.SedaQueues;
+import io.camelredlock.component.internal.copies.StepInProgress;
+import io.camelredlock.component.internal.hold.HoldingExchange;
+import io.camelredlock.component.internal.hold.RouteShapeWarnings;
+import io.camelredlock.component.internal.hold.Use;
+import io.camelredlock.core.Lease;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.camel.Exchange;
+import org.apache.camel.ExchangePropertyKey;
+import org.apache.camel.util.StringHelper;
+
+/**
+ * One send of an exchange to a queue, which makes the queued exchange a user of the sender's leases. So a lock lasts
+ * until the sender and all that it has queued have finished.
+ *
+ * <p>A route that takes a new lock in each round must not collect them all. So these locks stay behind:
+ *
+ * <ul>
+ *   <li>A loop, or a split that shares its unit of work, leaves the locks that it has sent in earlier rounds.
+ *   <li>If a route feeds itself, and one step takes a new lock in each round, that lock reaches only the next round.
+ * </ul>
+ *
+ * <p>{@link SenderMakesWay} has the other cases in which a sender leaves early.
+ */
+final class QueueSend {
+
+    /** Only a route that feeds itself takes so many keys or ticks through one queue again. */
+    private static final int MANY_ROUNDS = 100;
+
+    private final HoldingExchange sender;
+    private final Exchange queued;
+    private final String queue;
+
+    /** The uses of the queued exchange, by those of the sender. */
+    private final Map<Use, Use> sent = new LinkedHashMap<>();
+
+    QueueSend(HoldingExchange sender, Exchange queued) {
+        String uri = queued.getProperty(ExchangePropertyKey.TO_ENDPOINT, "", String.class);
+        this.sender = sender;
+        this.queued = queued;
+        this.queue = StringHelper.before(uri, "?", uri);
+    }
+
+    /** Gives the leases to the queued exchange. It asks for the {@code receiver} only if there are any. */
+    void run(Supplier<HoldingExchange> receiver) {
+        StepInProgress step = ExchangeWork.of(queued).cutOff(queued);
+        if (step != null) {
+            sender.follower.noteSend(step);
+        }
+        endEarlierRounds(step == null ? sender.exchangeId() : step.exchangeId());
+        List<Use> following = following();
+        if (following.isEmpty()) {
+            return;
+        }
+        HoldingExchange next = receiver.get();
+        next.activity.lanes.queueIn(queue);
+        for (Use use : following) {
+            use.sendTo(next.activity, queue).ifPresent(queuedUse -> {
+                next.uses.add(queuedUse);
+                sent.put(use, queuedUse);
+            });
+        }
+        ExchangeWork.of(queued).sentBy(sender);
+        forgetSenders(next);
+        if (step != null) {
+            step.afterEnd(exchange -> afterStep(exchange, step));
+        }
+    }
+
+    private void endEarlierRounds(String senderId) {
+        List<Use> all = sender.uses.all();
+        if (!sender.isFinished() && all.stream().noneMatch(QueueSend::isNew)) {
+            return;
+        }
+        for (Use use : all) {
+            if (use.isSender() && isOfEarlierRound(use, senderId)) {
+                use.giveUp();
+                if (use.hold().isEnded()) {
+                    sender.uses.remove(use);
+                }
+            }
+        }
+    }
+
+    private static boolean isNew(Use use) {
+        return use.hasAcquired()
+                && use.followsSend()
+                && !use.hasSent()
+                && !use.hold().isManual();
+    }
+
+    /** Whether an earlier round of the sender's loop, or another part in its unit of work, has taken the lease. */
+    private boolean isOfEarlierRound(Use use, String senderId) {
+        String taker = use.hold().site().exchangeId();
+        if (taker.equals(senderId)) {
+            return use.isOfOtherRound(queued);
+        }
+        return use.hasAcquired()
+                && ExchangeCopyKinds.isPart(queued)
+                && (sender.isFinished() || !taker.equals(sender.exchangeId()));
+    }
+
+    private List<Use> following() {
+        List<Use> following = new ArrayList<>(sender.uses.all());
+        following.removeIf(use -> !use.followsSend());
+        List<Use> returning =
+                following.stream().filter(use -> use.hasPassed(queue)).toList();
+        if (returning.isEmpty()) {
+            return following;
+        }
+        Set<String> lockingSteps = following.stream()
+                .filter(use -> use.hasAcquired() && isLock(use))
+                .flatMap(use -> Stream.ofNullable(use.hold().site().stepId()))
+                .collect(Collectors.toCollection(HashSet::new));
+        following.removeIf(use -> use.hasPassed(queue)
+                && !use.isEnteredAgain()
+                && isLock(use)
+                && lockingSteps.contains(use.hold().site().stepId()));
+        if (returning.stream()
+                        .filter(use -> !use.hold().purpose().isOfLockStep())
+                        .count()
+                >= MANY_ROUNDS) {
+            RouteShapeWarnings.keysPileUp(returning.get(0).hold().site().route(), MANY_ROUNDS);
+        }
+        return following;
+    }
+
+    private static boolean isLock(Use use) {
+        return use.hold().purpose().isOfLockStep() && !use.hold().isManual();
+    }
+
+    /** Lets the queued exchange forget the exchanges that have nothing more to tell it, or they would pile up. */
+    private void forgetSenders(HoldingExchange next) {
+        Object shown = queued.getProperty(RedlockConstants.LEASE);
+        boolean wasOurs = shown instanceof Lease lease
+                && SeenHolds.withLease(queued, lease).isPresent();
+        ExchangeWork.of(queued)
+                .forgetHolders(earlier ->
+                        !earlier.equals(next) && earlier.uses.all().stream().allMatch(QueueSend::isPassedOnOrOver));
+        if (wasOurs
+                && shown instanceof Lease lease
+                && SeenHolds.withLease(queued, lease).isEmpty()) {
+            // A lease that the exchange does not see would count as one that code has passed to it.
+            SeenHolds.showLast(next.uses.recent(), queued);
+        }
+    }
+
+    private static boolean isPassedOnOrOver(Use use) {
+        return use.hold().isEnded() || (use.hold().isManual() ? use.hasSent() : use.isSender() || use.hasLeft());
+    }
+
+    private void afterStep(Exchange exchange, StepInProgress step) {
+        if (isRefused(exchange)) {
+            sent.forEach((use, queuedUse) -> {
+                if (!queuedUse.hasLeft()) { // A quick queue may have finished before a later failure.
+                    use.undoSend();
+                    queuedUse.end(null);
+                }
+            });
+            return;
+        }
+        for (Use use : sent.keySet()) {
+            if (use.hold().site().exchangeId().equals(exchange.getExchangeId())) {
+                step.afterSharedPart(exchange, () -> leaveAfterPart(use));
+            }
+        }
+    }
+
+    private static void leaveAfterPart(Use use) {
+        if (use.isSender()) {
+            use.giveUp();
+        }
+    }
+
+    /**
+     * Whether the step has failed, and the queue shows no sign of the exchange. A full {@code seda:} queue takes the
+     * completions of an exchange before it rejects it, at least up to Camel 4.22.
+     */
+    private boolean isRefused(Exchange exchange) {
+        Exception failure = exchange.getException();
+        return failure != null
+                && exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT) != failure // or its handler has sent
+                && !SedaQueues.contains(queued)
+                && queued.getUnitOfWork() == null;
+    }
+}
