@@ -18,6 +18,8 @@ public final class ContextPlugins {
     }
 
     /**
+     * Returns the instance, and runs an action after it has created one.
+     *
      * @param create runs under a lock that all contexts share, so it must not block
      * @param afterwards gets the new instance outside that lock, and may call the application
      */
