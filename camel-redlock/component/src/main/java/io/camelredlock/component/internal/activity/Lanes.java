@@ -14,9 +14,12 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The <i>lanes</i> in which the holder of some locks waits for a thread, or the thread that it has. A lane is a queue
- * or pool of this process. It has few threads, so exchanges that block them while they wait for a lock can keep its
- * holder out. Thread-safe.
+ * Where the holder of some locks is: on a thread, or in a <i>lane</i>, which is a queue or pool of this process.
+ * Thread-safe.
+ *
+ * <p>A lane has few threads. Suppose exchange A takes a lock and goes on behind {@code threads(1)}, where exchange B
+ * already waits for that lock on the only thread. Neither can go on unless B frees the thread. An instance of this
+ * class is A's side, and {@link Position} is B's. {@link #need} compares the two.
  *
  * <p>A queue's lane is its URI, and a pool's is its executor or its step. The threads on which producers deliver
  * replies count as one lane, because Camel does not show which producers share them.
@@ -35,7 +38,10 @@ public final class Lanes {
         }
     }
 
-    /** A step may go on where it began, as a send does without a reply. The earlier visit then still applies. */
+    /**
+     * The last step that may have led into a lane. If the exchange is still on the thread that began this step, as
+     * after a send without a reply, it has not entered that lane. It is then still in the {@code earlier} one.
+     */
     record LastEntry(
             Visit visit, Thread enteredOn, @Nullable Visit earlier) {}
 
@@ -109,7 +115,7 @@ public final class Lanes {
         }
     }
 
-    /** The steps that the holder or one of its copies has begun and not ended. */
+    /** The steps into lanes that the holder or one of its copies has begun and not ended. */
     public final Queue<Visit> visits = new ConcurrentLinkedQueue<>();
 
     /** The queue to which the locks have moved, until their new exchange begins. */
@@ -120,7 +126,7 @@ public final class Lanes {
 
     private volatile @Nullable Thread latestThread;
 
-    /** Counts the changes of all these, so that only waiters need to read the clock. */
+    /** Grows whenever a step of the holder takes or returns a thread, so that only waiters need to read the clock. */
     private final AtomicInteger moves = new AtomicInteger();
 
     @GuardedBy("this")

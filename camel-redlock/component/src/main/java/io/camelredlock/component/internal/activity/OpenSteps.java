@@ -56,8 +56,9 @@ public final class OpenSteps {
         }
 
         /**
-         * Whether an error handler has begun with the failure, and has not passed it on. After that, code may work
-         * without a step, such as the next recipient or a strategy, and nobody may need a failed copy any more.
+         * Whether an error handler has begun with the failure, and has not passed it on. Once it has, code may work
+         * without a step, such as the next recipient or a strategy. A failed exchange that has left the heap is stuck
+         * for good, unless it was a copy whose original is still in its step, and has merely dropped it.
          */
         boolean isLeftInHandler() {
             Exchange failed = exchange.get();
@@ -146,33 +147,36 @@ public final class OpenSteps {
         return () -> isAnyAtWork.getAsBoolean() && !hasStalled(seen);
     }
 
-    /** Only the innermost steps decide, because those around them wait for them. */
+    /**
+     * Collects the exchanges that may be stuck, from the innermost step outwards. An original that waits for such an
+     * exchange is stuck too. One open step that is not shows that the work goes on.
+     */
     private synchronized boolean hasStalled(AtomicLong seen) {
         if (seen.getAndSet(moves) != moves || (failure != null && failure.isSeenTo())) {
             return false;
         }
-        Set<String> waiting = new HashSet<>();
+        Set<String> stuck = new HashSet<>();
         if (failure != null && failure.isLeftInHandler()) {
-            addWaiting(failure.exchangeId(), failure.origin(), waiting);
+            addStuck(failure.exchangeId(), failure.origin(), stuck);
         }
         for (int i = steps.size() - 1; i >= 0; i--) {
             StepInProgress step = steps.get(i);
             if (!step.hasStopped()) {
                 if (step.hasThread()
-                        || (!waiting.contains(step.exchangeId())
+                        || (!stuck.contains(step.exchangeId())
                                 && !mayDrop.get(i).getAsBoolean())) {
                     return false;
                 }
-                addWaiting(step.exchangeId(), step.origin(), waiting);
+                addStuck(step.exchangeId(), step.origin(), stuck);
             }
         }
-        return !waiting.isEmpty();
+        return !stuck.isEmpty();
     }
 
-    private static void addWaiting(String exchangeId, @Nullable StepInProgress origin, Set<String> waiting) {
-        waiting.add(exchangeId);
+    private static void addStuck(String exchangeId, @Nullable StepInProgress origin, Set<String> stuck) {
+        stuck.add(exchangeId);
         for (StepInProgress step = origin; step != null && !step.hasStopped(); step = step.origin()) {
-            waiting.add(step.exchangeId());
+            stuck.add(step.exchangeId());
         }
     }
 }

@@ -26,9 +26,16 @@ import org.jspecify.annotations.Nullable;
  * its first lease on, the copy keeps its completions here until it ends. This class passes all other calls on,
  * whichever a release of Camel has. Thread-safe.
  *
- * <p>Camel reports the end of a part only by popping its route from the unit of work, and that of a late copy by the
- * end of its route. The copy has ended at the first such call outside all steps whose beginning this class has not
- * seen.
+ * <p>Camel tells a unit of work when a route begins and ends: with pushRoute and popRoute for a part, and with
+ * beforeRoute and afterRoute for a late copy. This stand-in arrives only in the middle, so it counts:
+ *
+ * <pre>
+ * the copy begins route A                    not seen
+ * a step of A calls route B, which locks     the stand-in arrives
+ * B ends                                     ignored, because the step of A is open
+ * an error handler of A calls route C        begin and end cancel out
+ * A ends                                     outside all steps, and without a begin: the copy has ended
+ * </pre>
  */
 public final class CopyUnitOfWork implements InvocationHandler {
 

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * not touch the exchange again.
  *
  * @param origins the step that made the exchange, the step that made its original, and so on
- * @param isCodesCopy whether code has copied it into a route, where it runs in the unit of work of its original
+ * @param isLateCopy whether it is a {@link LateCopy}
  */
 public record ExchangeLineage(
-        String exchangeId, List<StepInProgress> origins, UnitReference unit, boolean isCodesCopy, Thread thread) {
+        String exchangeId, List<StepInProgress> origins, UnitReference unit, boolean isLateCopy, Thread thread) {
 
     /** Returns the lineage of Java code that no step has called. */
     public static ExchangeLineage ofThread() {
@@ -29,7 +29,7 @@ public record ExchangeLineage(
     public static ExchangeLineage of(Exchange exchange, @Nullable StepInProgress carried) {
         List<StepInProgress> origins = new ArrayList<>(2);
         StepInProgress step = StepInProgress.originOf(carried, exchange);
-        boolean isCodesCopy = step != null && step.hasLentUnitTo(exchange) && !step.equals(carried);
+        boolean isLateCopy = step != null && step.hasLentUnitTo(exchange) && !step.equals(carried);
         while (step != null) {
             origins.add(step);
             step = step.hasStopped() ? null : step.origin();
@@ -38,7 +38,7 @@ public record ExchangeLineage(
                 exchange.getExchangeId(),
                 origins,
                 UnitReference.to(exchange.getUnitOfWork()),
-                isCodesCopy,
+                isLateCopy,
                 Thread.currentThread());
     }
 

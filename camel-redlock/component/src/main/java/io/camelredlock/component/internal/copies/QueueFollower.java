@@ -43,10 +43,12 @@ public final class QueueFollower {
     }
 
     /**
-     * Replaces a completion that has moved.
+     * Replaces a completion that has moved, if no other thread can be iterating over the completions. So a send is
+     * missed in one case: a step passes copies straight to {@code asyncSend("seda:...")}. Only the first of those
+     * becomes a user, and the others run like wire taps.
      *
      * @param isSender whether the sender itself is being copied. Other exchanges count only on the thread of the last
-     *     send, where the rounds of a routing slip run
+     *     send, where the sends of a routing slip run
      */
     public void beforeCopy(@Nullable UnitOfWork unit, boolean isSender) {
         Thread last = movedBy.get();

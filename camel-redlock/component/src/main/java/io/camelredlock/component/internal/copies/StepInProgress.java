@@ -13,10 +13,20 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass of an exchange through a step. Thread-safe.
+ * One run of a step for one exchange. The exchange carries it while it is in the step, so each copy that the step makes
+ * carries it too, however it was made. It tells the copy whether its original still waits for it, which decides whether
+ * the copy may enter the original's locks. Thread-safe.
  *
- * <p>The exchange carries the pass while it is in the step, so each copy that the step makes carries it too, however it
- * was made. The pass tells the copy whether its original still waits for it, which {@link ReentryTurns} needs to know.
+ * <pre>
+ * event                       sets                and then
+ * the step returns            thread = null       it may go on asynchronously, and still waits
+ * its callback runs           ended               it waits no longer, except for an aggregate step
+ * an aggregate step ends      endedOn             it waits for a group on that thread, until the thread moves on
+ * a fallback begins, or any   hasStoppedWaiting   its watchers run
+ *   of these waits is over
+ * </pre>
+ *
+ * <p>A queued copy carries a stand-in from {@link #cutOff} instead: a step of no exchange, which has stopped waiting.
  */
 public final class StepInProgress {
 
@@ -75,6 +85,8 @@ public final class StepInProgress {
     private volatile @Nullable Thread endedOn;
 
     private volatile boolean hasStoppedWaiting;
+
+    /** Set once {@link #settle} has given the step its moment, so that later copies need not wait again. */
     private volatile boolean settled;
 
     @GuardedBy("this")

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * with plain references, a route that feeds itself would keep all its exchanges. Thread-safe.
  *
  * <p>No decision may depend on when the collector runs. So compare this only with a unit that you have in hand, or look
- * it up in a map that holds its keys: a collected unit would not have matched either. Never read a meaning into a null
- * from {@link #get}.
+ * it up in a map that holds its keys: a collected unit would not have matched either. A null from {@link #get} means
+ * "no unit" only while the exchange that had the unit is in hand.
  */
 public final class UnitReference extends WeakReference<@Nullable UnitOfWork> {
 

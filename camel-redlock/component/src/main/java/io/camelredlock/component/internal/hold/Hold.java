@@ -35,19 +35,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A lease that routes hold, and its <i>users</i>. <b>The lease is released when its last user has ended</b>, and no
- * other class releases it. Thread-safe.
+ * A lease that routes hold, and its <i>users</i>. <b>A lock, permit or tick is released when its last user has
+ * ended</b>, and no other class releases it. The repository releases its keys itself, so their holds only report a
+ * loss. Thread-safe.
  *
  * <pre>
- * user                         joins with              leaves
- * an exchange and its blocks   {@link #join}                  as {@link ReleaseRule} says
- * a transaction                {@link #keepFor}               at its end, through {@link TransactionHolds}
- * a call, or an awaited copy   a turn of {@link #turns}       at the end of that turn
+ * user                         joins with   leaves
+ * an exchange and its blocks   join         at its end, a release step or the end of a block
+ * a transaction                keepFor      at its end
+ * a call, or an awaited copy   a turn       at the end of that turn
  * </pre>
  *
  * <p>The hold <i>ends</i> when its last exchange leaves, and no further exchange can join it then. The release follows
  * after the other users and {@code minHold}. A borrowed lease is given back instead. A lock with manual scope does not
  * end with its exchanges, but at {@link #release}.
+ *
+ * <pre>
+ * state     reached by                                   isEnded  isLost  hasLostLease
+ * open      the acquisition                              no       no      no
+ * lost      an expiry, a forced release, or abandon      no       yes     yes
+ * ended     the last exchange, release, or a hand-over   yes      no      if it is lost before the release
+ * released  the application, on the lease itself         yes      no      no
+ * </pre>
  */
 public final class Hold {
 
@@ -114,11 +123,19 @@ public final class Hold {
     /** Set if the lease is borrowed. It takes the place of the release. */
     private volatile @Nullable Runnable giveBack;
 
-    private volatile boolean isReleaseSent;
-    private volatile boolean watchesSenders;
-    private volatile boolean lossReported;
     private volatile boolean ended;
+    private volatile boolean isReleaseSent;
+
+    /** Set once all queued exchanges have finished before their senders. */
+    private volatile boolean watchesSenders;
+
+    /** Set once the loss has failed a step. */
+    private volatile boolean lossReported;
+
+    /** Set if we have stopped extending the lease of an open hold. Its users see that as a loss. */
     private volatile boolean abandoned;
+
+    /** Set if work may go on after the users have ended, so that no release is safe. */
     private volatile boolean mustExpire;
 
     public Hold(
@@ -479,7 +496,9 @@ public final class Hold {
 
     /** Lets the lease expire. */
     public void abandon() {
-        abandoned = !ended;
+        if (!ended) {
+            abandoned = true;
+        }
         lease.abandon();
         turns.close();
     }

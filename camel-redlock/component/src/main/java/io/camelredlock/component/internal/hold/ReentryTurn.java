@@ -36,7 +36,10 @@ public final class ReentryTurn {
     /** Runs if one of the {@link #awaiting} steps stops waiting for the entrant. */
     final Runnable desertion = () -> deserted.complete(null);
 
-    /** The turn in which a step works: this one, or an earlier one of its exchange. Null if it works as the holder. */
+    /**
+     * The open turn in which the entrant works: this one, or an earlier one of its exchange. Null while it waits, and
+     * if it has entered as the holder, which needs no turn.
+     */
     @Nullable
     ReentryTurn stay;
 
@@ -91,7 +94,7 @@ public final class ReentryTurn {
 
     /** Whether other exchanges may run in the entrant's unit of work at the same time. */
     public boolean runsBesideOthers() {
-        return entrant.isCodesCopy() || (unit != null && CopyUnitOfWork.behind(unit) != unit);
+        return entrant.isLateCopy() || (unit != null && CopyUnitOfWork.behind(unit) != unit);
     }
 
     /**
@@ -102,7 +105,11 @@ public final class ReentryTurn {
         return unit != null && other.unit().is(unit);
     }
 
-    /** Whether the entrant waits for the other one, which may therefore work within this turn. */
+    /**
+     * Whether the entrant waits for the other one, which may therefore work within this turn. A call waits for the
+     * later calls of its thread, and for the steps of the routes that it calls. A step waits for its own exchange, and
+     * for the copies that this makes, such as the parts of a split.
+     */
     boolean waitsFor(ReentryTurn other) {
         ExchangeLineage inner = other.entrant;
         if (isCall) {
@@ -112,6 +119,6 @@ public final class ReentryTurn {
         }
         // Sequential parts that share a unit of work have no end of their own, so they inherit each other's turn.
         return inner.isWithin(entrant)
-                || (!entrant.isCodesCopy() && other.sharesUnitWith(entrant) && inner.keepsPaceWith(entrant));
+                || (!entrant.isLateCopy() && other.sharesUnitWith(entrant) && inner.keepsPaceWith(entrant));
     }
 }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * not reach the lock through its exchange.
  *
  * <p>The <i>holders</i> stand in a line: the exchange that acquired the lock, and then each one to which a send has
- * taken it, as behind {@code seda:}. The first that has not finished holds. The open <i>turns</i> form a stack, and the
+ * taken it, as behind {@code seda:}. The first that has not finished holds, and those that have not sent the lock on
+ * are its <i>owners</i>. The open <i>turns</i> form a stack, and the
  * newest one stands in for the holder, so an entrant can lend the lock on. The turn of a call ends with the call. The
  * turn of a step ends with its block, its release step or its exchange. If the holder stops waiting, as after a
  * time-out, the turn runs to its end, and the release waits for it. Waiters get their turns in the order in which they
@@ -191,16 +192,21 @@ public final class ReentryTurns {
             return false;
         }
         Optional<ReentryTurn> earlier = turn.isCall ? Optional.empty() : newestOfStep();
-        Optional<ExchangeLineage> host = earlier.map(other -> other.entrant).or(this::holder);
-        if (!turn.isCall
-                && (turn.unit == null || host.filter(same -> isSame(turn, same)).isPresent())) {
+        // The exchange that works under the lock now: that of the newest step's turn, or else the holder.
+        Optional<ExchangeLineage> working = earlier.map(other -> other.entrant).or(this::holder);
+        // The copy of enrich("redlock:...") has no unit of work, so nothing would report the end of its turn.
+        boolean needsNoTurn =
+                turn.unit == null || working.filter(same -> isSame(turn, same)).isPresent();
+        if (!turn.isCall && needsNoTurn) {
             turn.stay = earlier.orElse(null);
             earlier.ifPresent(other -> other.entries++);
             return true;
         }
-        Optional<ExchangeLineage> lender = holder().or(() -> host);
+        // Watch the steps between the holder and the entrant, to learn if one of them stops waiting.
+        Optional<ExchangeLineage> outermost = holder().or(() -> working);
         turn.awaiting = turn.entrant.origins().stream()
-                .filter(step -> lender.isPresent() && !lender.get().origins().contains(step))
+                .filter(step ->
+                        outermost.isPresent() && !outermost.get().origins().contains(step))
                 .takeWhile(step -> step.waitsFor(turn.entrant.thread()))
                 .toList();
         // A step may have ended since the check above, so check again once the steps are watched.
@@ -215,7 +221,7 @@ public final class ReentryTurns {
     /** Whether the inner exchange can never work beside the outer one, and so needs no turn of its own. */
     private static boolean isSame(ReentryTurn inner, ExchangeLineage outer) {
         return inner.entrant.exchangeId().equals(outer.exchangeId())
-                || (!inner.entrant.isCodesCopy() && inner.sharesUnitWith(outer));
+                || (!inner.entrant.isLateCopy() && inner.sharesUnitWith(outer));
     }
 
     @GuardedBy("this")
@@ -424,7 +430,7 @@ public final class ReentryTurns {
     }
 
     /** Whether all holders have finished, and nobody has a turn. */
-    public synchronized boolean isDeserted() {
+    public synchronized boolean hasNobody() {
         return openTurns.isEmpty() && holder().isEmpty();
     }
 

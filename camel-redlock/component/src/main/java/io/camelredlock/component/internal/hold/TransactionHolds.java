@@ -242,7 +242,7 @@ public final class TransactionHolds {
                 .findFirst();
     }
 
-    /** Returns the kept permits of these names, because the exchange would wait for them. They protect no commit. */
+    /** Frees the kept permits of these names, because the exchange would wait for them. They protect no commit. */
     public void releasePermits(List<String> names) {
         named(names).stream()
                 .filter(kept -> kept.lock.purpose().kind() == LockPurpose.Kind.PERMIT)

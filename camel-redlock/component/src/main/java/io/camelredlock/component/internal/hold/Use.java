@@ -20,15 +20,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * The use of one {@link Hold} by one exchange, and by the copies that run in its unit of work. Thread-safe.
  *
- * <p>It counts how often they have entered the lease, through a lock step or the block of a policy. Only what a lock
- * step has entered follows a send to a queue. The exchange is then a <i>sender</i>: it keeps the lease held, but may no
- * longer enter or extend it, or hand it over.
+ * <p>Only what a lock step has entered follows a send to a queue, and not what a policy holds for its block. The
+ * exchange is then a <i>sender</i>: it keeps the lease held, but may no longer enter or extend it, or hand it over.
+ *
+ * <p>A use has three ends. After {@link #finish}, the next holder may enter, but the lease stays held. After {@link
+ * #end}, the exchange is no user any more. {@link #giveUp} is an end before that of the exchange, whose later steps
+ * then ignore a loss.
  */
 public final class Use implements Hold.User {
 
     private final Hold hold;
     private final ExchangeActivity activity;
+
+    /** The entries of steps and blocks that are still open. A release step or the end of a block leaves one. */
     private final ReentryCount entries;
+
     private final BooleanSupplier isAtWork;
     private final CompletableFuture<?> finished = new CompletableFuture<>();
     private final boolean hasAcquired;
@@ -39,11 +45,16 @@ public final class Use implements Hold.User {
     /** The queues through which the lease has reached the exchange. */
     private Set<String> queues = Set.of();
 
+    /** How many lock steps have ever entered. Receiving the lease through a queue counts as one. */
     private final AtomicInteger stepEntries = new AtomicInteger();
-    private final AtomicInteger blocks = new AtomicInteger();
+
+    private final AtomicInteger openBlocks = new AtomicInteger();
     private final AtomicInteger sends = new AtomicInteger();
     private final AtomicBoolean hasLeft = new AtomicBoolean();
+
+    /** Set if a block came before all lock steps. Only then may the end of a block end the use. */
     private volatile boolean beganWithBlock;
+
     private volatile boolean isGivenUp;
 
     private Use(Hold hold, ExchangeActivity activity, int inherited, boolean hasAcquired, @Nullable Object round) {
@@ -75,7 +86,7 @@ public final class Use implements Hold.User {
 
     /** Begins the use by the exchange that this one sends to a queue. Empty if the hold has ended. */
     public Optional<Use> sendTo(ExchangeActivity queued, String queue) {
-        Use next = new Use(hold, queued, Math.max(0, entries.count() - blocks.get()), false, null);
+        Use next = new Use(hold, queued, Math.max(0, entries.count() - openBlocks.get()), false, null);
         next.stepEntries.set(1);
         next.queues = hasPassed(queue)
                 ? queues
@@ -134,13 +145,15 @@ public final class Use implements Hold.User {
 
     /** Turns the latest entry into that of a policy's block, which no send takes along. */
     public void beginBlock() {
-        beganWithBlock |= stepEntries.decrementAndGet() == 0;
-        blocks.incrementAndGet();
+        if (stepEntries.decrementAndGet() == 0) {
+            beganWithBlock = true;
+        }
+        openBlocks.incrementAndGet();
     }
 
     /** Leaves the entry of a block, and returns whether the exchange needs the lease no longer. */
     public boolean endBlock(Exchange exchange) {
-        blocks.decrementAndGet();
+        openBlocks.decrementAndGet();
         return entries.leaveBlock(exchange.getExchangeId()) && (hold.isManual() || (beganWithBlock && !hasSent()));
     }
 
@@ -156,7 +169,7 @@ public final class Use implements Hold.User {
     /** False within a block, whose steps go on as the holder. A manual lock belongs to nobody in particular. */
     @Override
     public boolean isSender() {
-        return hasSent() && blocks.get() == 0 && !hold.isManual();
+        return hasSent() && openBlocks.get() == 0 && !hold.isManual();
     }
 
     /** Whether the exchange may enter, extend and hand over the lease. */

@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The uses of one exchange, in the order of their beginning. The parts of a split with {@code shareUnitOfWork}
- * collect thousands here, so nothing that a step asks may take longer as the set grows. Thread-safe.
+ * The uses of one exchange, in the order of their beginning. The parts of a split with {@code shareUnitOfWork} collect
+ * thousands here, so an ordinary step must find what it needs without reading them all. Thread-safe.
  */
 public final class UseSet {
 

@@ -45,11 +45,14 @@ public final class WorkEnd {
      * An exchange that is about to wait for other work.
      *
      * @param transactionThread its thread, if that is in a transaction
-     * @param open the open work of the exchange and of its originals
+     * @param open the work that has begun in the exchange and in its originals
      */
     public record Dependent(@Nullable Thread transactionThread, List<WorkEnd> open) {}
 
-    /** The blocks of other exchanges that end with one exchange, as the parts of a shared unit of work do. */
+    /**
+     * The work of many parts that ends with one exchange, as in a split with a shared unit of work. Ending it together
+     * lets the repository mark all their keys in a few round trips.
+     */
     public static final class Batch {
         private final List<LegEnd> legs = new ArrayList<>();
     }
@@ -141,7 +144,12 @@ public final class WorkEnd {
         return isRunningIn(exchange, machine);
     }
 
-    /** Whether a doCatch has caught a failure that an error handler passed on. Camel leaves the handler's marks set. */
+    /**
+     * Whether a doCatch has caught a failure that an error handler passed on. Camel leaves that handler's marks set, so
+     * the exchange looks failed from then on. The flag errorHandlerHandled is null if no handler has run, true if one
+     * has handled the failure, and false if one has passed it on. An exchange that runs on with false must have been
+     * caught.
+     */
     public static boolean hasCaught(Exchange exchange) {
         return Boolean.FALSE.equals(exchange.getExchangeExtension().getErrorHandlerHandled());
     }

@@ -7,7 +7,11 @@ import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 
-/** Wraps a pollEnrich or poll, so that a failure of ours does not park the file that it has fetched. Thread-safe. */
+/**
+ * Wraps a pollEnrich or poll, and guards the file that it has fetched. If the exchange later fails through a lost lease
+ * or an outage, {@code moveFailed} would move that good file to the folder for bad ones. With the guard, the file stays
+ * where it is, and is fetched again. Thread-safe.
+ */
 final class PollStep extends DelegateAsyncProcessor {
 
     private final SourceRoutes routes;

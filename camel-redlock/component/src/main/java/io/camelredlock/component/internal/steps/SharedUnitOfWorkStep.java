@@ -15,9 +15,15 @@ import org.apache.camel.processor.loadbalancer.FailOverLoadBalancer;
 import org.apache.camel.support.processor.DelegateAsyncProcessor;
 
 /**
- * Wraps a split, loop or other step whose copies share the parent's unit of work. Camel does not report the end of a
- * copy, so its locks last until the parent completes. Sequential copies therefore share their locks, while parallel
- * copies exclude each other. Thread-safe.
+ * Wraps a step whose copies run in the unit of work of their original. Camel does not report the end of such a copy, so
+ * its locks last until the original completes. Thread-safe.
+ *
+ * <pre>
+ * step                                            wrapped  because
+ * sequential split or multicast, loop with copy   yes      a later copy must re-enter the locks of an earlier one
+ * parallel split, multicast or recipientList      yes      a copy may outlast the original, and must keep its locks
+ * sequential recipientList, enrich, failover      no       its copies keep their locks to themselves
+ * </pre>
  *
  * <p>No Camel release up to 4.22 makes this unnecessary.
  */
@@ -30,7 +36,7 @@ final class SharedUnitOfWorkStep extends DelegateAsyncProcessor {
         this.sequential = sequential;
     }
 
-    /** Wraps a step whose copies share the unit of work, and returns any other step unchanged. */
+    /** Wraps the steps of the first two rows, and returns any other step unchanged. */
     static Processor of(Processor plain, Processor step) {
         if (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
             return new SharedUnitOfWorkStep(step, !parts.isParallelProcessing());
@@ -43,7 +49,11 @@ final class SharedUnitOfWorkStep extends DelegateAsyncProcessor {
         return plain instanceof LoopProcessor loop && loop.isCopy() ? new SharedUnitOfWorkStep(step, true) : step;
     }
 
-    /** Whether the step runs copies in the unit of work of their original, and may drop their properties afterwards. */
+    /**
+     * Whether the step runs copies in the unit of work of their original, and may drop their properties afterwards. The
+     * original must then still find a lock that one of them has sent to a queue. A loop is missing here, because its
+     * wrapper stores all locks in the original.
+     */
     static boolean sharesUnit(Processor plain) {
         return (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork())
                 || StepDefinitions.recipientListIn(plain)

@@ -41,7 +41,10 @@ public final class ExchangeHolds {
         exchange.setProperty(RedlockConstants.LEASE, hold.leaseOn(hold.names()));
     }
 
-    /** Re-enters a lease that the exchange holds or was passed. */
+    /**
+     * Re-enters a lease. An exchange that is no user yet becomes one, as with a lock of manual scope or a lease that
+     * Java code has put into its property.
+     */
     public static void enter(Hold hold, Exchange exchange) {
         Optional<Use> known = SeenHolds.useOf(exchange, hold);
         HoldingExchange holder = known.flatMap(use -> ExchangeWork.holdersOf(exchange).stream()
@@ -51,6 +54,7 @@ public final class ExchangeHolds {
         Use use = known.orElseGet(() -> Use.ofVisitor(hold, holder.activity));
         use.enter(exchange);
         holder.uses.add(use);
+        // A redelivery comes back to the step of a tick, and may succeed after the first attempt has rolled back.
         hold.work().ifPresent(work -> work.beginAgain(exchange));
         exchange.setProperty(RedlockConstants.LEASE, hold.leaseOn(hold.names()));
     }
@@ -97,6 +101,10 @@ public final class ExchangeHolds {
         return null;
     }
 
+    /**
+     * Returns where the exchange stores its leases. The first call adds the completions that report its sends and its
+     * end.
+     */
     private static HoldingExchange holderFor(Exchange exchange) {
         HoldingExchange known = findHolder(exchange);
         if (known != null) {
@@ -132,8 +140,10 @@ public final class ExchangeHolds {
         }
 
         /**
-         * Exchanges that run side by side in one unit of work see each other's route, so the end of a route may have
-         * missed their entries. A manual lock would then stay held.
+         * Also removes the entries that the exchange has left behind. An entry normally ends with its route, which
+         * Camel notes on a stack in the unit of work. Parallel parts push their routes on one shared stack, so a part
+         * that enters a manual lock in route A may find route B on top. The end of A then misses that entry, and
+         * nothing would release the lock.
          */
         @Override
         public void onDone(Exchange exchange) {

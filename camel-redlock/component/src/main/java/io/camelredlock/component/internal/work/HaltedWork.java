@@ -24,16 +24,25 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work under a claimed lock whose loss lets it run no further ordinary step. It may still ask for the lock in ways
- * that show no tie to its exchange, so this class knows where its threads stand. Thread-safe.
+ * Recognises the requests of work that has lost its lock, where nothing ties them to its exchange. Such work is
+ * <i>halted</i>: {@link LossCheck} lets it run no further ordinary step. Its claim keeps all others out until it ends,
+ * so it would wait for itself if it asked for the lock again. Thread-safe.
  *
- * <p>A request counts as that of the work, and so as an {@link Heir}, in two cases:
+ * <p>A request counts as that of the work, and so as an {@link Heir}, in two cases. The first is a request from the
+ * work's own thread between two steps, as from a synchronization or an aggregation strategy. The second is this retry:
  *
- * <ul>
- *   <li>It comes from the work's thread between two steps, as from a synchronization or an aggregation strategy.
- *   <li>It comes while a handler of the loss waits for a future or a reply. A retry through a queue or a pool looks
- *       like any other request, so each one passes that begins during this wait.
- * </ul>
+ * <pre>
+ * thread 1   loses the lock, and its next step fails
+ * thread 1   runs onException, which sends a new exchange to seda:retry, and waits for the reply
+ * thread 2   takes that exchange, and asks for the lock
+ * </pre>
+ *
+ * <p>The request of thread 2 looks like that of a stranger. So every request of this member passes the claim if it
+ * begins while a handler of the loss waits for a reply. That causes no overlap with the old work, which stands still
+ * meanwhile, and the request gets a new lease, which excludes all others. The price is that a stranger may come before
+ * the rest of the handler, as it would without claims.
+ *
+ * <p>This class notes a {@code Place} for each thread of the work, because it must know where all of them stand.
  */
 public final class HaltedWork {
 
@@ -80,10 +89,10 @@ public final class HaltedWork {
     @GuardedBy("this")
     private final List<StepInProgress> handlers = new ArrayList<>();
 
-    /** Whether the route has caught the loss, and has gone on with ordinary steps. */
+    /** Set once the route has caught the loss, and has gone on with ordinary steps. It is then halted no longer. */
     private volatile boolean hasGoneOn;
 
-    /** Whether the work has asked for the lock on its own thread, so that its wait may be for Redis. */
+    /** Set once the work has asked for the lock on its own thread. Its wait is then for Redis, and not for a retry. */
     private volatile boolean hasAskedItself;
 
     private HaltedWork() {}
@@ -149,6 +158,7 @@ public final class HaltedWork {
                         || lineage.origins().contains(open));
     }
 
+    /** Replaces the place of the exchange and of its thread. One that runs an ordinary step has none. */
     private synchronized void stand(ExchangeLineage lineage, @Nullable StepInProgress step, boolean isHalted) {
         places.removeIf(place -> place.lineage().thread().equals(lineage.thread())
                 || place.lineage().exchangeId().equals(lineage.exchangeId()));
@@ -198,8 +208,10 @@ public final class HaltedWork {
                 .toList();
     }
 
+    /** Returns the places whose thread may be waiting for a retry. */
     private List<Place> handling(Hold lock) {
-        return hasAskedItself || !lock.isCutShort() ? List.of() : placesWithin(lock);
+        boolean hasMetLoss = lock.isCutShort(); // Before that, the thread still does ordinary work.
+        return hasMetLoss && !hasAskedItself ? placesWithin(lock) : List.of();
     }
 
     private List<Place> awaitingReply(Hold lock) {

@@ -2,22 +2,16 @@
 package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
 import io.camelredlock.component.internal.camel.SedaQueues;
 import io.camelredlock.component.internal.copies.StepInProgress;
 import io.camelredlock.component.internal.hold.HoldingExchange;
-import io.camelredlock.component.internal.hold.RouteShapeWarnings;
 import io.camelredlock.component.internal.hold.Use;
 import io.camelredlock.core.Lease;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 import org.apache.camel.util.StringHelper;
@@ -26,19 +20,10 @@ import org.apache.camel.util.StringHelper;
  * One send of an exchange to a queue, which makes the queued exchange a user of the sender's leases. So a lock lasts
  * until the sender and all that it has queued have finished.
  *
- * <p>A route that takes a new lock in each round must not collect them all. So these locks stay behind:
- *
- * <ul>
- *   <li>A loop, or a split that shares its unit of work, leaves the locks that it has sent in earlier rounds.
- *   <li>If a route feeds itself, and one step takes a new lock in each round, that lock reaches only the next round.
- * </ul>
- *
- * <p>{@link SenderMakesWay} has the other cases in which a sender leaves early.
+ * <p>{@link EarlierRounds} picks the leases that stay behind. {@link SenderMakesWay} has the other cases in which a
+ * sender leaves early.
  */
 final class QueueSend {
-
-    /** Only a route that feeds itself takes so many keys or ticks through one queue again. */
-    private static final int MANY_ROUNDS = 100;
 
     private final HoldingExchange sender;
     private final Exchange queued;
@@ -60,8 +45,10 @@ final class QueueSend {
         if (step != null) {
             sender.follower.noteSend(step);
         }
-        endEarlierRounds(step == null ? sender.exchangeId() : step.exchangeId());
-        List<Use> following = following();
+        EarlierRounds.leaveInLoop(sender, step == null ? sender.exchangeId() : step.exchangeId(), queued);
+        List<Use> following = new ArrayList<>(sender.uses.all());
+        following.removeIf(use -> !use.followsSend());
+        EarlierRounds.removeInCycle(following, queue);
         if (following.isEmpty()) {
             return;
         }
@@ -78,68 +65,6 @@ final class QueueSend {
         if (step != null) {
             step.afterEnd(exchange -> afterStep(exchange, step));
         }
-    }
-
-    private void endEarlierRounds(String senderId) {
-        List<Use> all = sender.uses.all();
-        if (!sender.isFinished() && all.stream().noneMatch(QueueSend::isNew)) {
-            return;
-        }
-        for (Use use : all) {
-            if (use.isSender() && isOfEarlierRound(use, senderId)) {
-                use.giveUp();
-                if (use.hold().isEnded()) {
-                    sender.uses.remove(use);
-                }
-            }
-        }
-    }
-
-    private static boolean isNew(Use use) {
-        return use.hasAcquired()
-                && use.followsSend()
-                && !use.hasSent()
-                && !use.hold().isManual();
-    }
-
-    /** Whether an earlier round of the sender's loop, or another part in its unit of work, has taken the lease. */
-    private boolean isOfEarlierRound(Use use, String senderId) {
-        String taker = use.hold().site().exchangeId();
-        if (taker.equals(senderId)) {
-            return use.isOfOtherRound(queued);
-        }
-        return use.hasAcquired()
-                && ExchangeCopyKinds.isPart(queued)
-                && (sender.isFinished() || !taker.equals(sender.exchangeId()));
-    }
-
-    private List<Use> following() {
-        List<Use> following = new ArrayList<>(sender.uses.all());
-        following.removeIf(use -> !use.followsSend());
-        List<Use> returning =
-                following.stream().filter(use -> use.hasPassed(queue)).toList();
-        if (returning.isEmpty()) {
-            return following;
-        }
-        Set<String> lockingSteps = following.stream()
-                .filter(use -> use.hasAcquired() && isLock(use))
-                .flatMap(use -> Stream.ofNullable(use.hold().site().stepId()))
-                .collect(Collectors.toCollection(HashSet::new));
-        following.removeIf(use -> use.hasPassed(queue)
-                && !use.isEnteredAgain()
-                && isLock(use)
-                && lockingSteps.contains(use.hold().site().stepId()));
-        if (returning.stream()
-                        .filter(use -> !use.hold().purpose().isOfLockStep())
-                        .count()
-                >= MANY_ROUNDS) {
-            RouteShapeWarnings.keysPileUp(returning.get(0).hold().site().route(), MANY_ROUNDS);
-        }
-        return following;
-    }
-
-    private static boolean isLock(Use use) {
-        return use.hold().purpose().isOfLockStep() && !use.hold().isManual();
     }
 
     /** Lets the queued exchange forget the exchanges that have nothing more to tell it, or they would pile up. */
@@ -162,6 +87,10 @@ final class QueueSend {
         return use.hold().isEnded() || (use.hold().isManual() ? use.hasSent() : use.isSender() || use.hasLeft());
     }
 
+    /**
+     * Takes a refused send back. After an accepted one, it arranges that a sequential part with a shared unit of work
+     * leaves its own locks when it ends. They would otherwise last until all parts have ended.
+     */
     private void afterStep(Exchange exchange, StepInProgress step) {
         if (isRefused(exchange)) {
             sent.forEach((use, queuedUse) -> {

@@ -17,18 +17,21 @@ import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when an exchange leaves a lock or permit before its own end, and whether a transaction takes its place. The
- * release must not come before the commit, or the next holder would read old data.
+ * Decides whether an exchange leaves a lock or permit at a release step or at the end of a block, and whether a
+ * transaction takes its place. The release must not come before the commit, or the next holder would read old data. The
+ * first row that applies decides.
  *
  * <pre>
- * the exchange reaches              in a transaction of    the exchange
- * the end of a block, or a release  its route or message   stays a user until its own end
- * the same, or its own end          anybody else           leaves, and that transaction becomes a user
- * the same, or its own end          nobody                 leaves
+ * the lock has manual scope                                 it is released with its last entry, even in a transaction
+ * the route is transacted, or its consumer commits it       the exchange stays a user until its own end
+ * the exchange has entered the lock more than once          it leaves one entry, and stays a user
+ * a caller's transaction is open, as with @Transactional    it leaves, and that transaction becomes a user
+ * otherwise                                                 it leaves
  * </pre>
  *
- * <p>A transaction keeps a permit only if nothing but the commit follows. The release step of a queued exchange also
- * ends the lock for its senders, unless another queued exchange still uses it.
+ * <p>A caller's transaction takes no permit, and no lock with {@code holdUntilCommit=false}. A sender may leave those
+ * in a transacted route too, so that the exchange behind its queue can enter. The release step of a queued exchange
+ * also ends the lock for its senders, unless another queued exchange still uses it.
  */
 public final class ReleaseRule {
 
@@ -75,7 +78,9 @@ public final class ReleaseRule {
         Hold hold = use.hold();
         if (!use.isOpen()) {
             return (hold.isEnded() ? Unreleased.ALREADY_RELEASED : Unreleased.STILL_HELD).result();
-        } else if (isPutOff(hold, exchange) && (hold.lastsUntilCommit() || !use.isSender())) {
+        }
+        boolean mayLeaveBeforeCommit = use.isSender() && !hold.lastsUntilCommit();
+        if (isPutOff(hold, exchange) && !mayLeaveBeforeCommit) {
             return Unreleased.PUT_OFF.result();
         } else if (!leaveTurn(hold, exchange, use.entries().leave(LockEntry.of(exchange)))) {
             return Unreleased.STILL_HELD.result();
@@ -126,6 +131,7 @@ public final class ReleaseRule {
         return current != null && (use.hold().lastsUntilCommit() || commitsNext(exchange)) ? current : null;
     }
 
+    /** Whether only the consumer's commit follows the end of the exchange. Even a permit can wait for that. */
     private static boolean commitsNext(Exchange exchange) {
         return isInTransactionOfMessage(exchange) && !ExchangeCopyKinds.isAwaited(exchange);
     }

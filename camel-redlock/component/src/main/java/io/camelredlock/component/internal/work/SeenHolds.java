@@ -21,7 +21,8 @@ import org.apache.camel.ExchangePropertyKey;
 
 /**
  * Finds the leases that an exchange <i>sees</i>: its own, and those of the originals that it was copied from. It
- * <i>owns</i> those of them that belong to its unit of work, unless it has sent them to a queue.
+ * <i>owns</i> those of them that belong to its unit of work, unless it has sent them to a queue. It also owns each lock
+ * with manual scope that it sees.
  */
 public final class SeenHolds {
 
@@ -94,7 +95,10 @@ public final class SeenHolds {
                 : List.of();
     }
 
-    /** Returns the locks with one of the names that the original of this copy holds, whether or not it waits. */
+    /**
+     * Returns the locks with one of the names that the original holds, if this is a kind of copy that Camel waits for.
+     * The wait may have ended.
+     */
     static List<Hold> ofParent(Exchange copy, List<String> names) {
         if (!ExchangeCopyKinds.isAwaited(copy) || copy.getProperty(ExchangePropertyKey.AGGREGATED_SIZE) != null) {
             return List.of();

@@ -20,8 +20,8 @@ public final class SenderMakesWay {
     /**
      * Leaves the sent locks that keep the exchange from acquiring the names.
      *
-     * @param waits false for a request without a timeout. That leaves only a lock which nobody else uses, because any
-     *     other would not become free
+     * @param waits false for a request whose timeout is zero. That leaves only a lock which nobody else uses, because
+     *     any other would not become free
      */
     public static void forRequest(Exchange exchange, List<String> names, Predicate<Hold> onEngine, boolean waits) {
         for (Use use : sent(exchange, uses -> uses.touching(names))) {
