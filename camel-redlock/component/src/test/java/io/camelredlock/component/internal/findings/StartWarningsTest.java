@@ -149,6 +149,9 @@ final class StartWarningsTest extends WithoutRedis {
     private static void addEnds(RouteBuilder r) {
         String release = "redlock:a?operation=release";
         harmless(r, "released").to("direct:lock").to(release).to("direct:sort");
+        r.from("direct:books").to("direct:lock").to(release);
+        r.from("direct:orders").to("direct:books");
+        harmless(r, "released-two-calls-away").to("direct:orders").to("direct:sort");
         risky(r, "released-other").to("redlock:b").to(release).to("direct:sort");
         risky(r, "released-once").to("redlock:a").to("direct:lock").to(release).to("direct:sort");
         risky(r, "released-sometimes")

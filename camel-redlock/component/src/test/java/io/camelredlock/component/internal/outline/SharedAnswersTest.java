@@ -56,6 +56,18 @@ final class SharedAnswersTest extends WithoutRedis {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theRoughAnalysisOverlooksNoLease(int seed) throws Exception {
+        add(new Random(seed), 0, ROUTES);
+
+        assertThat(roots()).hasSize(ROUTES).allSatisfy(root -> {
+            LeaseFlowAnalysis exact = new LeaseFlowAnalysis(root, false, false);
+            LeaseFlowAnalysis rough = new LeaseFlowAnalysis(root, false, true);
+            assertThat(exact.awaitingCompletion()).isSubsetOf(rough.awaitingCompletion());
+        });
+    }
+
     private void assertAgreesWithWalk(StepSearch search) {
         for (OutlineStep root : roots()) {
             Set<Object> seen = new HashSet<>();
