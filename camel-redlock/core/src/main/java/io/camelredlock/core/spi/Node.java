@@ -69,6 +69,14 @@ public interface Node extends AutoCloseable {
         return Duration.ZERO;
     }
 
+    /**
+     * Returns a fault of the set-up that only a fail-over would reveal, such as a DNS cache that outlasts {@link
+     * #failoverLag}, or an empty string. The engine shows it in its fail-over check, and uses it for no decision.
+     */
+    default String failoverWarning() {
+        return "";
+    }
+
     /** Sends the accepted commands if it can do so quickly, and disconnects in bounded time. Idempotent. */
     @Override
     void close();

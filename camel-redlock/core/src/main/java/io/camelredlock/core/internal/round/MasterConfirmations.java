@@ -196,6 +196,8 @@ public final class MasterConfirmations {
         if (!histories.voting().get(NODE)) {
             return "the node does not vote";
         }
-        return of(histories.last(NODE)).map(Confirmation::obstacle).orElse("the node does not confirm its master");
+        String obstacle =
+                of(histories.last(NODE)).map(Confirmation::obstacle).orElse("the node does not confirm its master");
+        return obstacle.isEmpty() ? histories.warningAboutName(NODE).orElse("") : obstacle;
     }
 }
