@@ -189,6 +189,21 @@ final class SeveralQueuesIT extends SendingRoutes {
     }
 
     @Test
+    void onePermitAdmitsOnlyOneOfItsQueuedExchanges() throws Exception {
+        String permit = step + "&permits=2";
+        startWithQueues(r -> {
+            r.from(START).to(permit).process(this::note).loop(6).to("seda:many");
+            r.from("seda:many?concurrentConsumers=6").to(permit).process(locks.journal.workUntil(workMayEnd, "work"));
+        });
+
+        call(START);
+
+        await().during(Duration.ofMillis(300)).until(() -> locks.journal.count("work begins") == 2);
+        workMayEnd.countDown();
+        until(() -> locks.journal.count("work begins") == 6 && engine().leases() == 0);
+    }
+
+    @Test
     void aFullSecondQueueDoesNotKeepTheLock() throws Exception {
         String full = "seda:full?size=1";
         startWithQueues(r -> r.from(START).to(step).process(this::note).to(NOTE, full));

@@ -57,6 +57,9 @@ public final class Use implements Hold.User {
 
     private volatile boolean isGivenUp;
 
+    /** Set if an earlier send has taken the same permit along. Were both to enter it, one permit would admit two. */
+    private volatile boolean sharesPermit;
+
     private Use(Hold hold, ExchangeActivity activity, int inherited, boolean hasAcquired, @Nullable Object round) {
         this.hold = hold;
         this.activity = activity;
@@ -88,6 +91,7 @@ public final class Use implements Hold.User {
     public Optional<Use> sendTo(ExchangeActivity queued, String queue) {
         Use next = new Use(hold, queued, Math.max(0, entries.count() - openBlocks.get()), false, null);
         next.stepEntries.set(1);
+        next.sharesPermit = hold.purpose().kind() == LockPurpose.Kind.PERMIT && (sharesPermit || hasSent());
         next.queues = hasPassed(queue)
                 ? queues
                 : Stream.concat(queues.stream(), Stream.of(queue)).collect(Collectors.toUnmodifiableSet());
@@ -172,9 +176,14 @@ public final class Use implements Hold.User {
         return hasSent() && openBlocks.get() == 0 && !hold.isManual();
     }
 
+    /** Whether the exchange only keeps the lease held. If it asks for it, it must leave it and acquire anew. */
+    public boolean onlyKeeps() {
+        return sharesPermit || isSender();
+    }
+
     /** Whether the exchange may enter, extend and hand over the lease. */
     public boolean isOwnedBy(Exchange exchange) {
-        return hold.isManual() || (!isSender() && !hasLeft() && activity.isOwnedBy(exchange));
+        return hold.isManual() || (!onlyKeeps() && !hasLeft() && activity.isOwnedBy(exchange));
     }
 
     public boolean hasAcquired() {

@@ -64,7 +64,7 @@ public final class SeenHolds {
         return Stream.ofNullable(ExchangeWork.find(exchange))
                 .flatMap(work -> work.possibleSenders(exchange))
                 .flatMap(holder -> holder.uses.named(names).stream())
-                .filter(use -> use.isSender() && use.activity().isOwnedBy(exchange) && onEngine.test(use.hold()))
+                .filter(use -> use.onlyKeeps() && use.activity().isOwnedBy(exchange) && onEngine.test(use.hold()))
                 .filter(use -> use.hold().purpose().isOfLockStep())
                 .filter(use -> Set.copyOf(use.hold().names()).equals(Set.copyOf(names)))
                 .reduce((found, next) -> found.isOpen() ? found : next);
@@ -105,7 +105,7 @@ public final class SeenHolds {
         }
         Object original = copy.getProperty(ExchangePropertyKey.CORRELATION_ID);
         return seen(copy, uses -> uses.touching(names)).stream()
-                .filter(use -> use.lineage().exchangeId().equals(original) && !use.isSender() && !use.hasLeft())
+                .filter(use -> use.lineage().exchangeId().equals(original) && !use.onlyKeeps() && !use.hasLeft())
                 .map(Use::hold)
                 .toList();
     }

@@ -52,7 +52,7 @@ public final class SenderMakesWay {
         }
         return work.possibleSenders(exchange)
                 .flatMap(holder -> query.apply(holder.uses).stream())
-                .filter(use -> use.isSender() && use.isOpen() && use.hold().keepsOthersOut())
+                .filter(use -> use.onlyKeeps() && use.isOpen() && use.hold().keepsOthersOut())
                 .filter(use ->
                         work.lineage(exchange).settledSince(use.lineage()).keepsPaceWith(use.lineage()))
                 .toList();
