@@ -83,8 +83,8 @@ final class MixedTtlIT {
     @Test
     @Tag("slow")
     @Tag("scenario")
-    void refusesALongerTtlBesideAMemberOfTheFirstRelease() {
-        String settings = "nodes=" + nodes.addresses() + " clusterId=test ttl=10000";
+    void refusesALongerTtlBesideAReleasedMemberWithItsOwnMaxTtl() {
+        String settings = "nodes=" + nodes.addresses() + " clusterId=test ttl=10000 maxTtl=10000";
         try (VersionedMember released = VersionedMember.released(new OwnershipLog(), settings)) {
             assertThat(released.ask("acquire")).isEqualTo("true");
             nodes.forEach(node ->
