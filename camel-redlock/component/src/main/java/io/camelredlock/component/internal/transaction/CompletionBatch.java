@@ -1,45 +1,50 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.transaction;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends all the work that one commit or one exchange finishes, as a batch. The listeners of that work first send their
- * commands to Redis, and defer the waits for the replies with {@link #afterAll}. Otherwise a large batch would take one
+ * Ends all the work that one commit or one exchange finishes, as a batch. The listeners of that work {@link #collect}
+ * their commands, which then go to Redis together. Otherwise a large batch would take one
  * round trip per part, and a crash during that time would repeat it.
  */
 public final class CompletionBatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(CompletionBatch.class);
-    private static final ThreadLocal<@Nullable List<Runnable>> DEFERRED = new ThreadLocal<>();
+    private static final ThreadLocal<@Nullable Map<Class<?>, Runnable>> DEFERRED = new ThreadLocal<>();
 
     private CompletionBatch() {}
 
-    /** Runs the action on this thread after the other listeners of the batch, or at once if there is no batch. */
-    public static void afterAll(Runnable action) {
-        List<Runnable> deferred = DEFERRED.get();
+    /**
+     * Adds something to the batch's one action of this kind. That runs on this thread after all listeners of the batch,
+     * or at once if there is no batch.
+     */
+    public static <T extends Runnable> void collect(Class<T> kind, Supplier<T> empty, Consumer<T> add) {
+        Map<Class<?>, Runnable> deferred = DEFERRED.get();
+        T action = deferred == null ? empty.get() : kind.cast(deferred.computeIfAbsent(kind, any -> empty.get()));
+        add.accept(action);
         if (deferred == null) {
             action.run();
-        } else {
-            deferred.add(action);
         }
     }
 
-    /** Ends each part, and then runs the actions that they have deferred. */
+    /** Ends each part, and then runs the actions that they have collected. */
     public static <T> void end(List<T> parts, Consumer<T> end) {
-        List<Runnable> deferred = new ArrayList<>();
+        Map<Class<?>, Runnable> deferred = new LinkedHashMap<>();
         DEFERRED.set(deferred);
         try {
             parts.forEach(part -> run(() -> end.accept(part)));
         } finally {
             DEFERRED.remove();
+            deferred.values().forEach(CompletionBatch::run);
         }
-        deferred.forEach(CompletionBatch::run);
     }
 
     private static void run(Runnable ending) {
