@@ -20,7 +20,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeadersCopies extends LifecycleStrategySupport {
 
-    private final Map<String, Route> clustered = new ConcurrentHashMap<>();
+    /** Remembers the counter of a route, because a search of its advice would slow each step down. */
+    private static final class Clustered {
+        private final Route route;
+        private volatile @Nullable RunningCompletions counter;
+
+        Clustered(Route route) {
+            this.route = route;
+        }
+
+        @Nullable
+        RunningCompletions counter() {
+            if (counter == null) {
+                counter = RunningCompletions.of(route);
+            }
+            return counter;
+        }
+    }
+
+    private final Map<String, Clustered> clustered = new ConcurrentHashMap<>();
 
     private LeadersCopies() {}
 
@@ -35,12 +53,13 @@ public final class LeadersCopies extends LifecycleStrategySupport {
      * @param routeOfStep counts if the copy stems from no clustered route, as a group from a database does not
      */
     public AsyncCallback beginStep(Exchange copy, @Nullable String routeOfStep, AsyncCallback callback) {
-        Route source = find(copy.getFromRouteId());
-        Route route = source != null ? source : find(routeOfStep);
-        return route == null ? callback : RunningCompletions.beginStep(route, copy, callback);
+        Clustered source = find(copy.getFromRouteId());
+        Clustered route = source != null ? source : find(routeOfStep);
+        RunningCompletions counter = route == null ? null : route.counter();
+        return counter == null ? callback : counter.beginStep(callback);
     }
 
-    private @Nullable Route find(@Nullable String id) {
+    private @Nullable Clustered find(@Nullable String id) {
         return id == null ? null : clustered.get(id);
     }
 
@@ -48,7 +67,7 @@ public final class LeadersCopies extends LifecycleStrategySupport {
     public void onRoutesAdd(Collection<Route> routes) {
         for (Route route : routes) {
             boolean isClustered = RouteNamespaces.namespacesOf(route).findAny().isPresent();
-            clustered.compute(route.getRouteId(), (id, old) -> isClustered ? route : null);
+            clustered.compute(route.getRouteId(), (id, old) -> isClustered ? new Clustered(route) : null);
         }
     }
 

@@ -28,7 +28,7 @@ final class KeyBatch implements Runnable {
         CompletionBatch.collect(KeyBatch.class, KeyBatch::new, batch -> batch.failed.add(claim));
     }
 
-    /** Sends the keys. The finished ones go first, because a crash before their marks are written repeats their work. */
+    /** Sends the finished keys first, because a crash before their marks are written repeats their work. */
     @Override
     public void run() {
         try {

@@ -2,8 +2,6 @@
 package io.camelredlock.component.internal.steps;
 
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import org.apache.camel.AsyncCallback;
 import org.apache.camel.AsyncProcessor;
 import org.apache.camel.Exchange;
@@ -15,31 +13,34 @@ import org.jspecify.annotations.Nullable;
  */
 final class ErrorCatch {
 
+    /** Decides what becomes of an Error. */
+    interface Guard {
+
+        /** Whether the Error shall unwind as in plain Camel. */
+        default boolean letsPass(Exchange exchange, Error failure) {
+            return false;
+        }
+
+        /** Takes an Error that does not unwind. */
+        void keepUncaught(Exchange exchange, Error failure);
+    }
+
     private ErrorCatch() {}
 
-    /**
-     * Gives an Error of the step to {@code onError}, unless {@code letsPass} says that it shall unwind as in plain
-     * Camel.
-     */
-    static boolean run(
-            AsyncProcessor step,
-            Exchange exchange,
-            Predicate<Error> letsPass,
-            BiConsumer<Exchange, Error> onError,
-            AsyncCallback callback) {
+    static boolean run(AsyncProcessor step, Exchange exchange, Guard guard, AsyncCallback callback) {
         StepEnd end = new StepEnd(callback);
         boolean sync;
         try {
             sync = step.process(exchange, end);
         } catch (Error failure) {
-            if (letsPass.test(failure)) {
+            if (guard.letsPass(exchange, failure)) {
                 end.returned();
                 throw failure;
             }
             if (!end.reported.compareAndSet(false, true)) {
                 throw failure; // the exchange has moved on, so the Error belongs to later code
             }
-            onError.accept(exchange, failure);
+            guard.keepUncaught(exchange, failure);
             callback.done(true);
             return true;
         }
@@ -52,7 +53,10 @@ final class ErrorCatch {
 
         private final AsyncCallback callback;
         private final AtomicBoolean reported = new AtomicBoolean();
-        private volatile @Nullable Thread caller = Thread.currentThread();
+
+        /** Not volatile, because another thread finds itself neither in the old value nor in the new one. */
+        private @Nullable Thread caller = Thread.currentThread();
+
         private boolean postponed;
 
         StepEnd(AsyncCallback callback) {

@@ -82,6 +82,15 @@ public final class ExchangeWork implements SafeCopyProperty {
     /** Whether an {@link Error} of a step becomes a failure of the exchange. */
     private boolean failsOnError;
 
+    /** What catches an Error of the present step behind a clustered poller. Only {@code steps} knows its type. */
+    public @Nullable Object errorGuard;
+
+    /** The fencing token with which a RedlockLeadershipPolicy has last admitted the exchange. */
+    public @Nullable Long term;
+
+    /** The id of the route that has refused the exchange before its first step, because it does not lead. */
+    public @Nullable String refusedBy;
+
     /** The unit of work of the last step. Copies do not inherit it. */
     private UnitReference unit = UnitReference.to(null);
 
@@ -177,6 +186,8 @@ public final class ExchangeWork implements SafeCopyProperty {
         pastFailure = other.pastFailure != null ? other.pastFailure : pastFailure;
         handedOver = other.handedOver;
         failsOnError |= other.failsOnError;
+        errorGuard = other.errorGuard;
+        term = other.term != null ? other.term : term;
     }
 
     private static <T> List<T> merge(List<T> first, List<T> second, Predicate<T> isStillNeeded) {
@@ -385,6 +396,10 @@ public final class ExchangeWork implements SafeCopyProperty {
     public static boolean failsOnError(Exchange exchange) {
         ExchangeWork work = find(exchange);
         return work != null && work.failsOnError;
+    }
+
+    public boolean failsOnError() {
+        return failsOnError;
     }
 
     public void failOnError() {

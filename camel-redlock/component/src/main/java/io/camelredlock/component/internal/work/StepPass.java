@@ -84,7 +84,7 @@ public final class StepPass implements AsyncCallback {
         }
     }
 
-    /** Returns what we know of the exchange if the step needs a pass. That is rare, so the answer costs no memory. */
+    /** Returns what we know of the exchange before the step. Null if that is nothing, which costs no memory. */
     public static @Nullable ExchangeWork findWork(StepFacts facts, Exchange exchange) {
         RouteLockLender.noteCaller(exchange);
         TransactionHolds kept = TransactionHolds.ofThread();
@@ -97,9 +97,12 @@ public final class StepPass implements AsyncCallback {
         if (work != null && kept != null) {
             work.kept = new TransactionHolds.Caller(kept, exchange.getExchangeId()); // The step may change the thread.
         }
-        return work != null && (work.isNearLeases() || kept != null || facts.sharesUnit() || facts.polls())
-                ? work
-                : null;
+        return work;
+    }
+
+    /** Whether the step needs a pass. Most do not. */
+    public static boolean isNeeded(ExchangeWork work, StepFacts facts) {
+        return work.isNearLeases() || facts.sharesUnit() || facts.polls() || TransactionHolds.ofThread() != null;
     }
 
     /** Uses no iterator or lambda, which would be allocated for every step. StepCostIT counts those bytes. */
