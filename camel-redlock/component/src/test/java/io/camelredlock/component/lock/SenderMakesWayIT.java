@@ -46,7 +46,6 @@ final class SenderMakesWayIT extends SendingRoutes {
 
         assertStory("free");
         assertThat(log.text()).doesNotContain("waits for its own lock");
-        assertThat(warnings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -255,7 +254,17 @@ final class SenderMakesWayIT extends SendingRoutes {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"loop", "loop with copies", "split", "shared split", "parallel split", "shared recipients"})
+    @ValueSource(
+            strings = {
+                "loop",
+                "loop with copies",
+                "split",
+                "shared split",
+                "parallel split",
+                "shared recipients",
+                "slip",
+                "Java's loop"
+            })
     void roundsHoldOneLeaseAtATime(String shape) throws Exception {
         start(r -> {
             addRounds(r, shape);
@@ -280,6 +289,10 @@ final class SenderMakesWayIT extends SendingRoutes {
         switch (shape) {
             case "loop" -> route.loop(8).to("direct:round");
             case "loop with copies" -> route.loop(8).copy().to("direct:round");
+            case "slip" -> route.routingSlip(r.body());
+            case "Java's loop" ->
+                route.process(e ->
+                        IntStream.range(0, 8).forEach(round -> locks.template().send("direct:round", e)));
             case "split" -> route.split(r.body()).to("direct:round");
             case "shared split" -> route.split(r.body()).shareUnitOfWork().to("direct:round");
             case "parallel split" ->

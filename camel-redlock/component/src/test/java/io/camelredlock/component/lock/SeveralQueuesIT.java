@@ -150,6 +150,7 @@ final class SeveralQueuesIT extends SendingRoutes {
     @Test
     void aLockFromBeforeALoopProtectsEachRound() throws Exception {
         startWithQueues(r -> r.from(START)
+                .loop(1)
                 .to(step)
                 .process(this::note)
                 .loop(3)
@@ -173,9 +174,10 @@ final class SeveralQueuesIT extends SendingRoutes {
     }
 
     @Test
-    void theQueuesEnterTheLockOneAfterTheOther() throws Exception {
+    void aLaterQueueEntersTheSameLeaseAfterTheFirstOneAndWaitsForNoOther() throws Exception {
         startWithQueues(r -> {
-            r.from(START).to(step).process(this::note).to(WORK, "seda:enters");
+            r.from(START).to(step).process(this::note).to(WORK, "seda:slow", "seda:enters");
+            r.from("seda:slow").process(exchange -> until(() -> locks.journal.has("entered")));
             r.from("seda:enters").to(step).process(this::note).process(locks.journal.step("entered"));
         });
 
@@ -186,6 +188,32 @@ final class SeveralQueuesIT extends SendingRoutes {
 
         assertStory("held", "entered");
         assertThat(sent).containsExactly(sent.get(0), sent.get(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"part", "enrich", "new exchange", "manual", "minHold", "consumers"})
+    void aLaterQueueThatCannotEnterGetsALeaseOfItsOwn(String shape) throws Exception {
+        String queue = "seda:asks?multipleConsumers=" + shape.equals("consumers");
+        startWithQueues(r -> {
+            r.from(START).to(step).process(this::note).to(NOTE, queue);
+            r.from("direct:asks").to(step).process(this::note);
+            RouteDefinition route = r.from(queue);
+            switch (shape) {
+                case "part" -> route.split(r.constant("1")).to("direct:asks");
+                case "enrich" -> route.enrich("direct:asks");
+                case "new exchange" -> route.process(exchange -> call("direct:asks"));
+                case "manual" ->
+                    route.to(step + "&scope=manual").process(this::note).to(release);
+                case "minHold" -> route.to(step + "&minHold=100ms").process(this::note);
+                default -> route.to("direct:asks");
+            }
+        });
+
+        call(START);
+
+        until(() -> sent.size() == 2);
+        assertThat(sent).doesNotHaveDuplicates();
+        assertStory();
     }
 
     @Test

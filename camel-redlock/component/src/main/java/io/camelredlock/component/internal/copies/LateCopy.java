@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.transaction.OrderedCompletion;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Takes the completions of a copy from {@code Exchange.copy()} when that leaves its outermost route. Such a copy runs
  * in the unit of work of its original, which may end long before it. Thread-safe.
  *
- * <p>If the original may still be waiting for the copy, it gets the completions, and so holds the leases until its own
- * end. Otherwise they run at once, with the outcome of the copy.
+ * <p>If the original has ended, the completions run at once, with the outcome of the copy. Otherwise the original gets
+ * them, because it may still read the copy's stream or rely on its lock. Only if its step is known to wait no longer do
+ * our own completions run at once.
  */
 public final class LateCopy extends OrderedCompletion implements CopyUnitOfWork.Receiver {
 
@@ -77,13 +79,19 @@ public final class LateCopy extends OrderedCompletion implements CopyUnitOfWork.
     }
 
     @Override
-    public void copyEnded(Exchange copy, UnitOfWork shared, List<Synchronization> completions) {
-        boolean mayBeAwaited = origin == null || !origin.hasStopped();
+    public void copyEnded(Exchange copy, UnitOfWork shared, List<Synchronization> all) {
+        List<Synchronization> completions = new ArrayList<>(all);
+        if (origin != null && origin.hasStopped() && !hasEnded(shared)) {
+            completions.removeIf(OrderedCompletion.class::isInstance);
+            UnitOfWorkHelper.doneSynchronizations(
+                    copy,
+                    all.stream().filter(OrderedCompletion.class::isInstance).toList());
+        }
         CopyUnitOfWork around = outer == null ? null : outer.get();
-        if (completions.isEmpty() || (mayBeAwaited && around != null && around.adopt(completions))) {
+        if (completions.isEmpty() || (around != null && around.adopt(completions))) {
             return;
         }
-        if (!mayBeAwaited || outer != null || hasEnded(shared)) {
+        if (hasEnded(shared)) {
             UnitOfWorkHelper.doneSynchronizations(copy, completions);
             return;
         }

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Redis, because the lock may have moved to its own exchange. The rule only keeps code out, and lets none in that could
  * not reach the lock through its exchange.
  *
- * <p>The <i>holders</i> stand in a line: the exchange that acquired the lock, and then each one to which a send has
- * taken it, as behind {@code seda:}. The first that has not finished holds, and those that have not sent the lock on
+ * <p>The <i>holders</i> stand in a line: the exchange that acquired the lock, and then each one to which a first send
+ * has taken it, as behind {@code seda:}. The first that has not finished holds, and those that have not sent the lock on
  * are its <i>owners</i>. The open <i>turns</i> form a stack, and the
  * newest one stands in for the holder, so an entrant can lend the lock on. The turn of a call ends with the call. The
  * turn of a step ends with its block, its release step or its exchange. If the holder stops waiting, as after a

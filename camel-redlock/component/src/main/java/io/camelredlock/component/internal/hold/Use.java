@@ -14,14 +14,15 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
-import org.apache.camel.ExchangePropertyKey;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The use of one {@link Hold} by one exchange, and by the copies that run in its unit of work. Thread-safe.
  *
  * <p>Only what a lock step has entered follows a send to a queue, and not what a policy holds for its block. The
- * exchange is then a <i>sender</i>: it keeps the lease held, but may no longer enter or extend it, or hand it over.
+ * exchange is then a <i>sender</i>: it keeps the lease held, but may no longer enter or extend it, or hand it over. Its
+ * first queued exchange becomes the next holder, for which all entrants wait. Those of later sends keep the lease held
+ * too, but take turns to enter it, so that none waits for one that is queued behind it.
  *
  * <p>A use has three ends. After {@link #finish}, the next holder may enter, but the lease stays held. After {@link
  * #end}, the exchange is no user any more. {@link #giveUp} is an end before that of the exchange, whose later steps
@@ -39,9 +40,6 @@ public final class Use implements Hold.User {
     private final CompletableFuture<?> finished = new CompletableFuture<>();
     private final boolean hasAcquired;
 
-    /** The round of the loop in which the exchange has acquired the lease. Null outside a loop. */
-    private final @Nullable Object round;
-
     /** The queues through which the lease has reached the exchange. */
     private Set<String> queues = Set.of();
 
@@ -57,21 +55,20 @@ public final class Use implements Hold.User {
 
     private volatile boolean isGivenUp;
 
-    /** Set if an earlier send has taken the same permit along. Were both to enter it, one permit would admit two. */
-    private volatile boolean sharesPermit;
+    /** Set if the lease has come with a later send, because an earlier one has made another exchange the holder. */
+    private volatile boolean isOfLaterSend;
 
-    private Use(Hold hold, ExchangeActivity activity, int inherited, boolean hasAcquired, @Nullable Object round) {
+    private Use(Hold hold, ExchangeActivity activity, int inherited, boolean hasAcquired) {
         this.hold = hold;
         this.activity = activity;
         this.entries = hold.entriesFrom(inherited);
         this.isAtWork = activity.watch();
         this.hasAcquired = hasAcquired;
-        this.round = round;
     }
 
     /** Begins the use by the exchange that has acquired the lease. */
     public static Use ofAcquirer(Hold hold, ExchangeActivity activity, Exchange exchange) {
-        Use use = new Use(hold, activity, 0, true, exchange.getProperty(ExchangePropertyKey.LOOP_INDEX));
+        Use use = new Use(hold, activity, 0, true);
         use.stepEntries.set(1);
         if (!hold.isManual()) {
             use.entries.enter(LockEntry.of(exchange));
@@ -82,24 +79,20 @@ public final class Use implements Hold.User {
 
     /** Begins the use by an exchange that enters another one's lease, as that of a lock with manual scope. */
     public static Use ofVisitor(Hold hold, ExchangeActivity activity) {
-        Use use = new Use(hold, activity, 0, false, null);
+        Use use = new Use(hold, activity, 0, false);
         use.join(false);
         return use;
     }
 
     /** Begins the use by the exchange that this one sends to a queue. Empty if the hold has ended. */
     public Optional<Use> sendTo(ExchangeActivity queued, String queue) {
-        Use next = new Use(hold, queued, Math.max(0, entries.count() - openBlocks.get()), false, null);
+        Use next = new Use(hold, queued, Math.max(0, entries.count() - openBlocks.get()), false);
         next.stepEntries.set(1);
-        next.sharesPermit = hold.purpose().kind() == LockPurpose.Kind.PERMIT && (sharesPermit || hasSent());
+        next.isOfLaterSend = sends.getAndIncrement() > 0 || isUnentered();
         next.queues = hasPassed(queue)
                 ? queues
                 : Stream.concat(queues.stream(), Stream.of(queue)).collect(Collectors.toUnmodifiableSet());
-        if (!next.join(true)) {
-            return Optional.empty();
-        }
-        sends.incrementAndGet();
-        return Optional.of(next);
+        return next.join(!next.isOfLaterSend) ? Optional.of(next) : Optional.empty();
     }
 
     /** Takes back a send that the queue has refused. */
@@ -176,9 +169,17 @@ public final class Use implements Hold.User {
         return hasSent() && openBlocks.get() == 0 && !hold.isManual();
     }
 
-    /** Whether the exchange only keeps the lease held. If it asks for it, it must leave it and acquire anew. */
+    /** Whether the lease has come with a later send, and no step or block of the exchange has entered it. */
+    public boolean isUnentered() {
+        return isOfLaterSend && !isEnteredAgain() && openBlocks.get() == 0 && !hold.isManual();
+    }
+
+    /**
+     * Whether the exchange only keeps the lease held. A permit has no turns, so if a later send could enter it too, one
+     * permit would admit two.
+     */
     public boolean onlyKeeps() {
-        return sharesPermit || isSender();
+        return isSender() || (isOfLaterSend && hold.purpose().kind() == LockPurpose.Kind.PERMIT);
     }
 
     /** Whether the exchange may enter, extend and hand over the lease. */
@@ -196,11 +197,6 @@ public final class Use implements Hold.User {
 
     public boolean hasPassed(String queue) {
         return queues.contains(queue);
-    }
-
-    public boolean isOfOtherRound(Exchange exchange) {
-        Object present = exchange.getProperty(ExchangePropertyKey.LOOP_INDEX);
-        return round != null && present != null && !round.equals(present);
     }
 
     public boolean isOpen() {

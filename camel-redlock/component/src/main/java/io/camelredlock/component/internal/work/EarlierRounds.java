@@ -2,15 +2,16 @@
 package io.camelredlock.component.internal.work;
 
 import io.camelredlock.component.internal.camel.ExchangeCopyKinds;
+import io.camelredlock.component.internal.hold.Hold;
 import io.camelredlock.component.internal.hold.HoldingExchange;
 import io.camelredlock.component.internal.hold.RouteShapeWarnings;
 import io.camelredlock.component.internal.hold.Use;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a route that repeats a lock step and a send from collecting one lock for each repetition, or <i>round</i>. Each
@@ -24,7 +25,7 @@ final class EarlierRounds {
 
     /**
      * Lets a loop, or a split that shares its unit of work, leave the locks that its earlier rounds have taken and
-     * sent. A lock from before the loop stays, and so protects each round.
+     * sent. A new round has begun when the same step has taken another lock. So a lock from before the loop stays.
      *
      * <pre>
      * round 0   locks a, and sends a
@@ -36,14 +37,15 @@ final class EarlierRounds {
      */
     static void leaveInLoop(HoldingExchange holder, String senderId, Exchange queued) {
         List<Use> all = holder.uses.all();
-        if (!holder.isFinished() && all.stream().noneMatch(EarlierRounds::isNew)) {
-            return; // This round has taken no lock, so it may rely on the last one.
-        }
+        Set<@Nullable String> lockingSteps = stepsOf(all.stream().filter(EarlierRounds::isNew));
+        boolean isEndedPart = holder.isFinished() && ExchangeCopyKinds.isPart(queued);
         for (Use use : all) {
-            boolean isOwn = use.hold().site().exchangeId().equals(senderId);
-            boolean isEarlier =
-                    isOwn ? use.isOfOtherRound(queued) : ExchangeCopyKinds.isPart(queued) && isOfEndedPart(use, holder);
-            if (isEarlier && use.isSender()) {
+            Hold.Site site = use.hold().site();
+            // Sequential parts store their locks beside those of the whole, which are no rounds.
+            boolean isOfWhole = site.exchangeId().equals(holder.exchangeId())
+                    && !site.exchangeId().equals(senderId);
+            boolean isEarlier = isEndedPart || (!isOfWhole && lockingSteps.contains(site.stepId()));
+            if (isEarlier && use.hasAcquired() && use.isSender()) {
                 use.giveUp();
                 if (use.hold().isEnded()) {
                     holder.uses.remove(use);
@@ -59,11 +61,10 @@ final class EarlierRounds {
                 && !use.hold().isManual();
     }
 
-    /** A parallel part has a holder of its own. A sequential part stores its lock in that of the whole. */
-    private static boolean isOfEndedPart(Use use, HoldingExchange holder) {
-        boolean isOfParallelPart = holder.isFinished();
-        boolean isOfSequentialPart = !use.hold().site().exchangeId().equals(holder.exchangeId());
-        return use.hasAcquired() && (isOfParallelPart || isOfSequentialPart);
+    private static Set<@Nullable String> stepsOf(Stream<Use> uses) {
+        Set<@Nullable String> ids = new HashSet<>();
+        uses.forEach(use -> ids.add(use.hold().site().stepId()));
+        return ids;
     }
 
     /**
@@ -81,10 +82,8 @@ final class EarlierRounds {
         if (returning.isEmpty()) {
             return;
         }
-        Set<String> lockingSteps = following.stream()
-                .filter(use -> use.hasAcquired() && isLock(use))
-                .flatMap(use -> Stream.ofNullable(use.hold().site().stepId()))
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<@Nullable String> lockingSteps =
+                stepsOf(following.stream().filter(use -> use.hasAcquired() && isLock(use)));
         following.removeIf(use -> use.hasPassed(queue)
                 && !use.isEnteredAgain()
                 && isLock(use)

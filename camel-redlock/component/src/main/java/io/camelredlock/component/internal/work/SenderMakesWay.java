@@ -12,6 +12,9 @@ import org.apache.camel.Exchange;
 /**
  * Lets an exchange leave a lock that it has sent to a queue, before it waits for that lock or for the queue. Otherwise
  * it would wait for itself. It never leaves one lock to wait for another.
+ *
+ * <p>An exchange that has got the lock with a later send leaves it too, if it asks in a way that cannot enter it, as
+ * from the part of a split.
  */
 public final class SenderMakesWay {
 
@@ -31,9 +34,16 @@ public final class SenderMakesWay {
         }
     }
 
+    /** Leaves the locks from a later send before a step whose options need a lease of its own. */
+    public static void forOwnLease(Exchange exchange, List<String> names, Predicate<Hold> onEngine) {
+        sent(exchange, uses -> uses.touching(names)).stream()
+                .filter(use -> use.isUnentered() && onEngine.test(use.hold()))
+                .forEach(use -> leave(use, exchange));
+    }
+
     /** Leaves all sent locks before the exchange polls a queue, whose reply may need them. */
     static void forReply(Exchange exchange) {
-        sent(exchange, UseSet::all).forEach(use -> leave(use, exchange));
+        sent(exchange, UseSet::all).stream().filter(Use::isSender).forEach(use -> leave(use, exchange));
     }
 
     private static void leave(Use use, Exchange exchange) {
@@ -52,7 +62,9 @@ public final class SenderMakesWay {
         }
         return work.possibleSenders(exchange)
                 .flatMap(holder -> query.apply(holder.uses).stream())
-                .filter(use -> use.onlyKeeps() && use.isOpen() && use.hold().keepsOthersOut())
+                .filter(use -> (use.isSender() || use.isUnentered())
+                        && use.isOpen()
+                        && use.hold().keepsOthersOut())
                 .filter(use ->
                         work.lineage(exchange).settledSince(use.lineage()).keepsPaceWith(use.lineage()))
                 .toList();
