@@ -132,8 +132,13 @@ public final class CopyUnitOfWork implements InvocationHandler {
         inStep = isNested;
     }
 
+    /** Gives the copy this stand-in while one of its steps is open. */
+    public void installInStep() {
+        adopt(List.of());
+    }
+
     /** Keeps these completions and all later ones. Returns false outside a step, where the end might be missed. */
-    public synchronized boolean adopt(List<Synchronization> more) {
+    synchronized boolean adopt(List<Synchronization> more) {
         if (inStep) {
             copy.getExchangeExtension().setUnitOfWork(unit());
             completions.addAll(more);

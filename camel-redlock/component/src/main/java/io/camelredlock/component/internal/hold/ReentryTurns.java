@@ -30,12 +30,13 @@ import org.jspecify.annotations.Nullable;
  * not reach the lock through its exchange.
  *
  * <p>The <i>holders</i> stand in a line: the exchange that acquired the lock, and then each one to which a first send
- * has taken it, as behind {@code seda:}. The first that has not finished holds, and those that have not sent the lock on
- * are its <i>owners</i>. The open <i>turns</i> form a stack, and the
- * newest one stands in for the holder, so an entrant can lend the lock on. The turn of a call ends with the call. The
- * turn of a step ends with its block, its release step or its exchange. If the holder stops waiting, as after a
- * time-out, the turn runs to its end, and the release waits for it. Waiters get their turns in the order in which they
- * came, and hear of it outside the monitor.
+ * has taken it, as behind {@code seda:}. The first that has not finished holds, and those that have not sent the lock
+ * on are its <i>owners</i>.
+ *
+ * <p>The open <i>turns</i> form a stack, and the newest one stands in for the holder, so an entrant can lend the lock
+ * on. The turn of a call ends with the call. The turn of a step ends with its block, its release step or its exchange.
+ * If the holder stops waiting, as after a time-out, the turn runs to its end, and the release waits for it. Waiters get
+ * their turns in the order in which they came, and hear of it outside the monitor.
  *
  * <p>The timeout of an awaited entrant begins again whenever a turn ahead of it ends, or the last of many parts would
  * time out on a lock that nobody else wants. Turns within those turns do not count, so a part that loops cannot keep

@@ -31,7 +31,14 @@ import org.jspecify.annotations.Nullable;
  * <p>It is a safe-copy property, which {@code removeProperties} leaves alone. Camel calls {@link #safeCopy} whenever it
  * copies the exchange, so each copy begins with what its original knew at that moment, including the step that has made
  * it. Camel does the same when it copies results back, so {@link #reclaim} puts this object in place again after a
- * step. All values are immutable or thread-safe, because copies share them.
+ * step. All values are immutable or thread-safe, because copies share them. The fields fall into three groups:
+ *
+ * <pre>
+ * the field tells                a copy       when results come back, the original
+ * where the exchange stands      inherits it  keeps its own, because it is back where it was
+ * what has happened to its work  inherits it  takes the copy's over, and loses no lease or outcome of its own
+ * something of this very object  lacks it     keeps its own
+ * </pre>
  *
  * <p>An exchange with leases also has a plain property of the same name. It reaches the new exchanges into which the
  * application copies all properties, and its absence shows that a step has removed them.
@@ -45,26 +52,30 @@ public final class ExchangeWork implements SafeCopyProperty {
 
     record PastFailure(@Nullable Object caught) {}
 
+    // Where the exchange stands.
+
     /** The innermost step of the exchange. Outside its steps, it is the step that has made the exchange. */
     private @Nullable StepInProgress step;
 
-    /** The exchanges whose leases this one sees: first itself, and then its originals. */
-    private List<HoldingExchange> holders = List.of();
-
-    /** The same for the exchange whose code has called this new one, if that has sent or lost a lock. */
+    /** The holders of the exchange whose code has called this new one, if that has sent or lost a lock. */
     private List<HoldingExchange> ofCaller = List.of();
 
     /** The senders among the copies that share this unit of work, whose own properties may be gone. */
     private @Nullable Set<HoldingExchange> sendersInUnit;
-
-    /** The work under ticks and keys whose outcome is open. */
-    private List<WorkEnd> outcomes = List.of();
 
     /** The parallel step that has made the exchange, if its parts share the unit of work. */
     private @Nullable ParallelParts parts;
 
     /** Keeps the completions while the exchange runs beside others in one unit of work. */
     private @Nullable CopyUnitOfWork ownUnit;
+
+    // What has happened to its work.
+
+    /** The exchanges whose leases this one sees: first itself, and then its originals. */
+    private List<HoldingExchange> holders = List.of();
+
+    /** The work under ticks and keys whose outcome is open. */
+    private List<WorkEnd> outcomes = List.of();
 
     /** The locks that the transaction of the exchange's thread kept at its last step there. */
     TransactionHolds.@Nullable Caller kept;
@@ -88,18 +99,20 @@ public final class ExchangeWork implements SafeCopyProperty {
     /** The fencing token with which a RedlockLeadershipPolicy has last admitted the exchange. */
     public @Nullable Long term;
 
+    // Only of this object.
+
     /** The id of the route that has refused the exchange before its first step, because it does not lead. */
     public @Nullable String refusedBy;
 
-    /** The unit of work of the last step. Copies do not inherit it. */
+    /** The unit of work of the last step. */
     private UnitReference unit = UnitReference.to(null);
 
-    /** The work of other exchanges that ends with this one. Copies do not inherit it. */
+    /** The work of other exchanges that ends with this one. */
     private WorkEnd.@Nullable Batch endingParts;
 
     private ExchangeWork() {}
 
-    /** Returns null for an exchange that has met none of our features. */
+    /** Returns null if we have had nothing to note of the exchange, as in a context without leases or leaders. */
     public static @Nullable ExchangeWork find(Exchange exchange) {
         ExchangeWork own = attachedTo(exchange);
         if (own == null && exchange.getProperty(NAME) instanceof Shown shown) {
@@ -375,7 +388,8 @@ public final class ExchangeWork implements SafeCopyProperty {
     public static void beforeLease(Exchange exchange) {
         ExchangeWork work = find(exchange);
         if (work != null && work.ownUnit != null && exchange.getUnitOfWork() == null) {
-            work.ownUnit.adopt(List.of()); // An enrich passes the completions of its copy to the exchange in its step.
+            // This is the copy of an enrich, whose completions go to the exchange in that step. So that needs its own.
+            work.ownUnit.installInStep();
         }
         CopyUnitOfWork own = work == null ? null : work.ownUnit(exchange);
         if (own != null) {

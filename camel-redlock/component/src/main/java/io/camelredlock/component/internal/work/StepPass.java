@@ -126,8 +126,10 @@ public final class StepPass implements AsyncCallback {
         }
     }
 
-    /** Ends a step that has thrown, and so reports no end. */
-    public void abort() {
+    /**
+     * Ends the step, and puts the exchange back where it was. Call this for a step that throws, and so reports no end.
+     */
+    public void endStep() {
         if (step.end(exchange)) {
             work.reclaim(exchange);
             work.moveTo(outer, exchange);
@@ -147,7 +149,7 @@ public final class StepPass implements AsyncCallback {
         if (ExchangeWork.wereCleared(exchange)) {
             restoreProperties();
         }
-        abort();
+        endStep();
         if (isOrdinary) {
             HandlerSteps.afterOrdinaryStep(work, exchange);
         }
