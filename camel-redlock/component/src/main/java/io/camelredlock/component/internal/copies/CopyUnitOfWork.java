@@ -51,6 +51,8 @@ public final class CopyUnitOfWork implements InvocationHandler {
 
     private final Exchange copy;
     private final Receiver receiver;
+
+    /** True for a late copy, and false for a part. It chooses the pair of calls that this class counts. */
     private final boolean endsWithRoute;
     private final Queue<Synchronization> completions = new ConcurrentLinkedQueue<>();
     private final AtomicInteger openRoutes = new AtomicInteger();

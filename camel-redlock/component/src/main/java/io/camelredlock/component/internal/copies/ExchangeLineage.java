@@ -14,8 +14,15 @@ import org.jspecify.annotations.Nullable;
  * exchange, because only then may it enter a lock that they still work under. Any thread may ask it, because it does
  * not touch the exchange again.
  *
+ * <pre>
+ * A splits into the parts P and Q, and taps T   within A   keeps pace with A   keeps pace with Q
+ * P                                             yes        yes                 yes
+ * T                                             no         no                  no
+ * A itself                                      yes        yes                 yes
+ * </pre>
+ *
  * @param origins the step that made the exchange, the step that made its original, and so on
- * @param isLateCopy whether it is a {@link LateCopy}
+ * @param isLateCopy whether it is a {@link LateCopy} whose original had a recorded step
  */
 public record ExchangeLineage(
         String exchangeId, List<StepInProgress> origins, UnitReference unit, boolean isLateCopy, Thread thread) {

@@ -527,8 +527,8 @@ public final class Hold {
     }
 
     /**
-     * Returns the exception with which an exchange must fail. Empty if the lease is valid or released, or if the route
-     * ignores losses.
+     * Returns the exception with which an exchange must fail, and notes that for {@link #isCutShort}. Empty if the
+     * lease is valid or released, or if the route ignores losses.
      */
     public Optional<LeaseLostException> loss() {
         try {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /**
  * The <i>claim</i> with which the engine keeps others out after an outage has ended the lease of one
  * {@link Hold}. It lasts until the release, which therefore waits for the {@link RunningParts}. Only an
- * {@link Heir} passes it. Thread-safe.
+ * heir passes it. Thread-safe.
  */
 public final class LockClaim {
 

@@ -87,7 +87,7 @@ public final class ReentryTurn {
         answer.complete(admitted);
     }
 
-    /** Completes on the holder's thread, if the holder stops waiting during this turn. */
+    /** Completes if the holder stops waiting during this turn, on the thread that ends its step. */
     public CompletionStage<?> deserted() {
         return deserted;
     }

@@ -387,7 +387,7 @@ public final class ReentryTurns {
         }
     }
 
-    /** Admits nobody any more, and forgets the holders. */
+    /** Admits no exchange or call of a route any more, and forgets the holders. A transaction can still lend. */
     void close() {
         synchronized (this) {
             closed = true;
@@ -396,7 +396,7 @@ public final class ReentryTurns {
         turnAway();
     }
 
-    /** Admits nobody any more, and tells the waiters to ask for the lock again. An {@link Heir} needs the holders. */
+    /** Admits nobody any more, and tells the waiters to ask for the lock again. An heir needs the holders. */
     private void turnAway() {
         List<ReentryTurn> turnedAway;
         synchronized (this) {

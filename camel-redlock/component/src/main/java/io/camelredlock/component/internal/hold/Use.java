@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The use of one {@link Hold} by one exchange, and by the copies that run in its unit of work. Thread-safe.
  *
- * <p>Only what a lock step has entered follows a send to a queue, and not what a policy holds for its block. The
+ * <p>Only what a step has taken follows a send to a queue, and not what a policy holds for its block. The
  * exchange is then a <i>sender</i>: it keeps the lease held, but may no longer enter or extend it, or hand it over. Its
  * first queued exchange becomes the next holder, for which all entrants wait. Those of later sends keep the lease held
  * too, but take turns to enter it, so that none waits for one that is queued behind it.
@@ -27,6 +27,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A use has three ends. After {@link #finish}, the next holder may enter, but the lease stays held. After {@link
  * #end}, the exchange is no user any more. {@link #giveUp} is an end before that of the exchange, whose later steps
  * then ignore a loss.
+ *
+ * <pre>
+ * the exchange                    keeps it held   may enter                  a send takes the lease along
+ * has acquired it, or got it      yes             yes                        yes; a tick or key only once
+ *   with a first send
+ * got it with a later send        yes             in turns, but no permit    yes
+ * is a sender                     yes             no                         yes, but no tick or key
+ * has it only for a block         yes             yes                        no
+ * </pre>
  */
 public final class Use implements Hold.User {
 

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * when the block has failed, or when its transaction has committed or rolled back. A retry can therefore begin the work
  * afresh, and the commit of {@code REQUIRES_NEW} stands whatever happens afterwards.
  *
- * <p>Keys and ticks are marked and released at that end, and {@link ReleaseRule} decides for locks and permits. The
+ * <p>Keys and ticks are marked and released at that end, and locks and permits end with their last user. The
  * listener runs once, on the thread that ends the last of these. {@link WorkEndStateMachine} has the states.
  */
 public final class WorkEnd {
@@ -231,7 +231,7 @@ public final class WorkEnd {
     }
 
     /**
-     * Reports that the exchange has left the block of {@link OpenWork#ofBlock}.
+     * Reports that the exchange has left the block of {@code OpenWork.ofBlock}.
      *
      * @param failureIsFinal whether no member may repeat work that has thrown. It then lasts to the end of its
      *     exchange, which may still retry
@@ -250,7 +250,7 @@ public final class WorkEnd {
 
     /**
      * Makes the work independent of its transaction and of the steps after its block. It still waits for a copy that
-     * the block has handed it to. Call this right after {@link OpenWork#ofBlock}.
+     * the block has handed it to. Call this right after {@code OpenWork.ofBlock}.
      */
     public void endWithBlock() {
         endsWithBlock = true;

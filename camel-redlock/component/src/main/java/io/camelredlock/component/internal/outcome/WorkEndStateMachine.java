@@ -176,7 +176,7 @@ final class WorkEndStateMachine {
      * afresh.
      *
      * @param failureIsFinal whether no member may repeat work that has thrown, which then lasts for its whole exchange
-     * @param isLastEvent whether the end of the exchange will not be reported
+     * @param isLastEvent whether the work must not wait for the end of the exchange
      */
     void leaveBlock(Verdict shown, boolean failureIsFinal, boolean isLastEvent) {
         outOfBlock();

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The wrappers around the steps of a route: the loss guard, errors, circuit breakers and transacted steps. */
+/** The wrappers around the steps of a route: {@code GuardedStep} around each, and more for Errors and some patterns. */
 @NullMarked
 package io.camelredlock.component.internal.steps;
 

@@ -38,6 +38,8 @@ final class EarlierRounds {
     static void leaveInLoop(HoldingExchange holder, String senderId, Exchange queued) {
         List<Use> all = holder.uses.all();
         Set<@Nullable String> lockingSteps = stepsOf(all.stream().filter(EarlierRounds::isNew));
+        // A parallel part that has ended leaves its unsent lock in the shared unit, so the send of a sibling takes it
+        // along. It stays behind from the next send on.
         boolean isEndedPart = holder.isFinished() && ExchangeCopyKinds.isPart(queued);
         for (Use use : all) {
             Hold.Site site = use.hold().site();

@@ -60,7 +60,10 @@ public final class ExchangeWork implements SafeCopyProperty {
     /** The holders of the exchange whose code has called this new one, if that has sent or lost a lock. */
     private List<HoldingExchange> ofCaller = List.of();
 
-    /** The senders among the copies that share this unit of work, whose own properties may be gone. */
+    /**
+     * Collects the copies that have sent a lock to a queue from this unit of work. A failed attempt of a fail-over does
+     * that, and the next attempt inherits nothing from it, but must still find that lock before it asks again.
+     */
     private @Nullable Set<HoldingExchange> sendersInUnit;
 
     /** The parallel step that has made the exchange, if its parts share the unit of work. */
@@ -88,7 +91,7 @@ public final class ExchangeWork implements SafeCopyProperty {
     PastFailure pastFailure;
 
     /** The locks for which the message has a hand-over string. */
-    private List<String> handedOver = List.of();
+    private volatile List<String> handedOver = List.of();
 
     /** Whether an {@link Error} of a step becomes a failure of the exchange. */
     private boolean failsOnError;
@@ -189,7 +192,12 @@ public final class ExchangeWork implements SafeCopyProperty {
         }
     }
 
-    /** Adds what the other exchange knows. That is a copy of this one, or a stranger that a step has polled. */
+    /**
+     * Takes over what the other exchange knows. That is a copy of this one, whose values are newer, or a stranger that
+     * a step has polled, which knows nothing of this one. So an absent value never replaces one on which safety
+     * depends, and the lists keep their open entries. The trail, the hand-over and the guard describe the thread and
+     * the message, which have come from the other exchange.
+     */
     private void learnFrom(ExchangeWork other) {
         holders = merge(other.holders, holders, HoldingExchange::isOpen);
         outcomes = merge(other.outcomes, outcomes, WorkEnd::isOpen);
@@ -373,7 +381,10 @@ public final class ExchangeWork implements SafeCopyProperty {
         }
     }
 
-    /** Returns the stand-in of a parallel part or late copy, which its own copies share. Null for other exchanges. */
+    /**
+     * Returns the stand-in of a parallel part or late copy, which its own copies share. Null for other exchanges. It
+     * first creates that of a new part, and drops one that the exchange has inherited from another unit of work.
+     */
     @Nullable
     CopyUnitOfWork ownUnit(Exchange exchange) {
         if (parts != null && parts.hasPart(exchange) && (ownUnit == null || !ownUnit.isRunningFor(parts))) {

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Recognises the requests of work that has lost its lock, where nothing ties them to its exchange. Such work is
- * <i>halted</i>: {@link LossCheck} lets it run no further ordinary step. Its claim keeps all others out until it ends,
- * so it would wait for itself if it asked for the lock again. Thread-safe.
+ * <i>halted</i>: {@link LossCheck} fails its next ordinary step, and only handlers run unless the route catches that.
+ * Its claim keeps all others out until it ends, so it would wait for itself if it asked for the lock again.
+ * Thread-safe.
  *
  * <p>A request counts as that of the work, and so as an {@link Heir}, in two cases. The first is a request from the
  * work's own thread between two steps, as from a synchronization or an aggregation strategy. The second is this retry:
@@ -43,6 +44,14 @@ import org.jspecify.annotations.Nullable;
  * the rest of the handler, as it would without claims.
  *
  * <p>This class notes a {@code Place} for each thread of the work, because it must know where all of them stand.
+ *
+ * <pre>
+ * the work                                  own thread passes   other threads pass while it waits
+ * has not met the loss yet                  between steps       no
+ * has failed with the loss                  between steps       yes
+ * has asked for the lock on its own thread  between steps       no, because it waits for Redis
+ * has caught the loss, and gone on          no                  no
+ * </pre>
  */
 public final class HaltedWork {
 
@@ -176,9 +185,9 @@ public final class HaltedWork {
     }
 
     /**
-     * Returns when the calling thread is due, if its request counts as that of the work.
+     * If the request of this thread counts as that of the work, returns a test whether it is due. Otherwise empty.
      *
-     * @param mayBlock whether it may give a handler a moment to begin its wait
+     * @param mayBlock whether it may wait up to a second for a handler to begin its wait
      */
     Optional<BooleanSupplier> turnOfCaller(Hold lock, boolean mayBlock) {
         Optional<Place> own =

@@ -12,6 +12,15 @@ import org.jspecify.annotations.Nullable;
  * Recognises the steps of error handlers and of onCompletion by the properties that Camel leaves on the exchange. The
  * checks that fail an exchange after a lost lock or an ended term must let such steps run, or the route could not
  * handle that very failure.
+ *
+ * <p>Camel's mark stays when a handler lets the route continue, so we note the failure that is over:
+ *
+ * <pre>
+ * step 1 fails with E                    the failure endpoint is set, and E is the caught exception
+ * onException(E).continued(true) runs    in a handler
+ * step 2 of the same route begins        E becomes the past failure, so this is no handler
+ * step 3 fails with F                    the past failure is cleared, and F's handler counts as one
+ * </pre>
  */
 public final class HandlerSteps {
 
@@ -45,7 +54,10 @@ public final class HandlerSteps {
         }
     }
 
-    /** Reports the end of a step that began outside all handlers. A handler follows only if the step has failed. */
+    /**
+     * Reports the end of a step that began outside all error handlers, which includes one in a doCatch. A route that it
+     * has called may have continued after a failure. An error handler follows only if the step itself has failed.
+     */
     static void afterOrdinaryStep(ExchangeWork work, Exchange exchange) {
         if (work.pastFailure != null || exchange.getProperty(ExchangePropertyKey.FAILURE_ENDPOINT) != null) {
             boolean continues = exchange.getException() == null

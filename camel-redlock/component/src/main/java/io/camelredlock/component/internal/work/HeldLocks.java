@@ -50,8 +50,9 @@ public final class HeldLocks {
     }
 
     /**
-     * Lets the loss of a lock that the exchange holds now roll back the transaction of this thread. The transaction of
-     * an error handler is exempt, because it may be all that saves the message.
+     * Lets the loss of a lock that the exchange holds now roll back the transaction of this thread. Of a batch, it
+     * covers only the newest few; the others fail the next step. The transaction of an error handler is exempt, because
+     * it may be all that saves the message.
      */
     public static void checkAtCommit(Exchange exchange) {
         if (SeenHolds.exist(exchange) && !HandlerSteps.isInHandler(exchange)) {

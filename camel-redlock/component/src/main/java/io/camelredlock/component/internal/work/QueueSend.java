@@ -67,7 +67,11 @@ final class QueueSend {
         }
     }
 
-    /** Lets the queued exchange forget the exchanges that have nothing more to tell it, or they would pile up. */
+    /**
+     * Removes the earlier holders from the queued exchange, or a route that feeds itself would collect one in each
+     * round. It keeps those with a lease that has not come along, such as that of a policy's block: the queued exchange
+     * must still fail if that is lost, and may still release a manual one.
+     */
     private void forgetSenders(HoldingExchange next) {
         Object shown = queued.getProperty(RedlockConstants.LEASE);
         boolean wasOurs = shown instanceof Lease lease

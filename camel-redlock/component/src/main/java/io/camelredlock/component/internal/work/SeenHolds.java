@@ -23,6 +23,15 @@ import org.apache.camel.ExchangePropertyKey;
  * Finds the leases that an exchange <i>sees</i>: its own, and those of the originals that it was copied from. It
  * <i>owns</i> those of them that belong to its unit of work, unless it has sent them to a queue. It also owns each lock
  * with manual scope that it sees.
+ *
+ * <pre>
+ * the caller wants to                          asks
+ * enter, extend or release a lock              ownedBy, and then useOf for the count of entries
+ * release a lock that it has sent to a queue   sent
+ * lend the original's lock to a part's bean    ofParent
+ * refuse a step that would wait for itself     ofWaitingParent
+ * know of any open lock with a name            named
+ * </pre>
  */
 public final class SeenHolds {
 
@@ -132,7 +141,10 @@ public final class SeenHolds {
         }
     }
 
-    /** Forgets a lock that the exchange has left, and shows its previous lease in the property, if any. */
+    /**
+     * Shows the previous lease in the property after the exchange has left a lock. It forgets that lock only if it has
+     * ended, because copies would take an unknown lease for a passed one. A sender remembers it for its release step.
+     */
     public static void forget(Hold hold, Exchange exchange) {
         for (HoldingExchange holder : ExchangeWork.holdersOf(exchange)) {
             holder.uses.withLease(hold.lease()).stream()

@@ -68,14 +68,15 @@ public final class StepPass implements AsyncCallback {
         if (ownUnit != null && ownUnit.receiver() instanceof LateCopy && !holders.isEmpty()) {
             ExchangeWork.beforeLease(exchange); // Its sends must not move the completions beside other threads.
         }
-        // A copy that has taken a lock before it was cut off must not be cut off from that lock.
+        // Nobody waits for the copy of a parallel onCompletion, so it is cut off before it enters its step. But once it
+        // has locks of its own, a new cut would separate it from them, and it could not re-enter them.
         if (facts.isSentAway() && holders.stream().noneMatch(holder -> holder.activity.isOwnedBy(exchange))) {
             work.cutOff(exchange);
         }
         if (facts.sharesUnit()) {
             work.expectSendersInUnit();
         }
-        outer = work.step();
+        outer = work.step(); // From here on the order matters: the calls below read the step that has begun.
         step = work.enter(facts.kind(), exchange);
         noteActivity();
         HaltedWork.inStep(exchange, facts.isOfHandler() || facts.isForFailures());
