@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  *
  * @param origins the step that made the exchange, the step that made its original, and so on
- * @param isLateCopy whether it is a {@link LateCopy} whose original had a recorded step
+ * @param isLateCopy whether it is a {@link LateCopy} in one of its steps, whose original had a recorded step
  */
 public record ExchangeLineage(
         String exchangeId, List<StepInProgress> origins, UnitReference unit, boolean isLateCopy, Thread thread) {
@@ -50,8 +50,8 @@ public record ExchangeLineage(
     }
 
     /**
-     * Whether the original with this id, and each copy between the two, waits for the exchange. It may block for a
-     * moment.
+     * Whether each step between the original with this id and the exchange waits for its copy. If that original has no
+     * recorded step, all recorded ones count. It may block for up to a second.
      */
     public boolean isAwaitedBy(@Nullable Object originalId) {
         for (StepInProgress step : origins) {

@@ -36,7 +36,7 @@ public final class StepInProgress {
         PARTS,
         /** The step waits for its copy until it ends or begins its fallback. */
         BREAKER,
-        /** The step never waits for its copy. */
+        /** The step does not wait for its copy, unless a full pool makes it run that on its own thread. */
         TAP,
         /**
          * The step may leave a completed group to its own thread. Camel 4.22 runs that group after the step and before

@@ -10,8 +10,9 @@ import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 
 /**
- * An exchange that uses leases, and its {@link Use} of each. Every copy of the exchange sees this object, but keeps its
- * own acquisitions in one of its own, so parallel parts of one unit of work exclude each other. Thread-safe.
+ * An exchange that uses leases, and its {@link Use} of each. Every copy of the exchange sees this object. Sequential
+ * parts with a shared unit of work store their acquisitions here too. Any other copy has an object of its own, so
+ * parallel parts exclude each other. Thread-safe.
  */
 public final class HoldingExchange {
 

@@ -396,7 +396,7 @@ public final class ReentryTurns {
         turnAway();
     }
 
-    /** Admits nobody any more, and tells the waiters to ask for the lock again. An heir needs the holders. */
+    /** Tells present and later waiters to ask for the lock again. It keeps the holders, which an heir needs. */
     private void turnAway() {
         List<ReentryTurn> turnedAway;
         synchronized (this) {

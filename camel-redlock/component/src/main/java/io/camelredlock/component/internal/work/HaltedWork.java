@@ -101,7 +101,10 @@ public final class HaltedWork {
     /** Set once the route has caught the loss, and has gone on with ordinary steps. It is then halted no longer. */
     private volatile boolean hasGoneOn;
 
-    /** Set once the work has asked for the lock on its own thread. Its wait is then for Redis, and not for a retry. */
+    /**
+     * Set once the work has asked for the lock in a way that we recognise. Its wait is then for Redis, and not for a
+     * retry.
+     */
     private volatile boolean hasAskedItself;
 
     private HaltedWork() {}

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the locks that stay held while an exchange waits: its own, those of the originals that wait for it, those that
- * it has sent to a queue, and those that its transaction keeps. A batch may have thousands, so it finds only the newest
- * few of each kind.
+ * it has sent to a queue, and those that its transaction keeps. A batch may have thousands, so the answers may be
+ * incomplete, but are never empty if there is a lock.
  */
 public final class HeldLocks {
 

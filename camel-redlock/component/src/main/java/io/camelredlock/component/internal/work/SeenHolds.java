@@ -51,7 +51,7 @@ public final class SeenHolds {
         return holds(seen(exchange, uses -> uses.touching(names)));
     }
 
-    /** Returns the newest hold on the lease, even if it has ended. */
+    /** Returns a hold on the lease, even if it has ended. */
     public static Optional<Hold> withLease(Exchange exchange, Lease lease) {
         return seen(exchange, uses -> uses.withLease(lease)).stream()
                 .map(Use::hold)
