@@ -54,6 +54,7 @@ public final class CopyUnitOfWork implements InvocationHandler {
 
     /** True for a late copy, and false for a part. It chooses the pair of calls that this class counts. */
     private final boolean endsWithRoute;
+
     private final Queue<Synchronization> completions = new ConcurrentLinkedQueue<>();
     private final AtomicInteger openRoutes = new AtomicInteger();
     private volatile UnitOfWork shared;
