@@ -24,15 +24,15 @@ final class RepositoryRouteCheckTest extends WithoutRedis {
     void eachFlawHasItsWarning(@TempDir Path folder) throws Exception {
         context.getRegistry().bind("once", once);
         RouteOutline outline =
-                outlineOf(r -> r.from("file:" + folder + "?readLock=idempotent&idempotentRepository=#once")
+                outlineOf(r -> r.from("file:" + folder + "?readLock=idempotent&idempotentRepository=#once&preMove=busy")
                         .idempotentConsumer(r.body(), once)
                         .eager(false)
                         .log("works"));
 
         assertThat(RepositoryRouteCheck.check(once, 1_000, outline))
-                .hasSize(2)
+                .hasSize(3)
                 .asString()
-                .contains("Set idempotentKey", "with eager=false");
+                .contains("Set idempotentKey", "with preMove", "with eager=false");
     }
 
     @ParameterizedTest
