@@ -46,6 +46,7 @@ final class Trial {
     private final AtomicInteger inside = new AtomicInteger();
     private final AtomicInteger changes = new AtomicInteger();
     private final AtomicInteger entered = new AtomicInteger();
+    private final Object unaskedWork = new Object();
     private final AtomicInteger arrived = new AtomicInteger();
     private final AtomicInteger unanswered = new AtomicInteger();
     private final List<String> refusals = new CopyOnWriteArrayList<>();
