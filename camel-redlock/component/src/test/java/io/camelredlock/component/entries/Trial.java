@@ -116,7 +116,10 @@ final class Trial {
         entered.incrementAndGet();
         if (cell.entering() == Entering.UNASKED_LAST) {
             await(holderEnded, "the holder has not ended");
-            change(this::lingerUnderLock);
+            // Queued exchanges that do not ask for the lock may run side by side. Each must still find it held.
+            synchronized (unaskedWork) {
+                change(this::lingerUnderLock);
+            }
         }
     }
 
