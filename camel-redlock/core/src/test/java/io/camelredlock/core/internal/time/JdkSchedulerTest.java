@@ -50,6 +50,18 @@ class JdkSchedulerTest {
     }
 
     @Test
+    void cancelledTimersLeaveTheQueue() {
+        List<Timer> timers = IntStream.rangeClosed(1, TIMERS)
+                .mapToObj(hours -> scheduler.schedule(() -> {}, TimeUnit.HOURS.toNanos(hours)))
+                .toList();
+        assertThat(scheduler.queued()).isEqualTo(TIMERS);
+
+        timers.forEach(Timer::cancel);
+
+        assertThat(scheduler.queued()).isZero();
+    }
+
+    @Test
     void aTimerThatThrowsStopsNoOther() {
         onTimerThread(() -> IntStream.range(0, TIMERS)
                 .forEach(i -> scheduler.schedule(
