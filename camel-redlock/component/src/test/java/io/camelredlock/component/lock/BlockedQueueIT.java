@@ -12,8 +12,10 @@ import io.camelredlock.core.Lease;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.apache.camel.ExchangePattern;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.component.mock.MockEndpoint;
 import org.apache.camel.component.seda.SedaEndpoint;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A consumer that waits for a busy lock neither costs its source other messages, nor fills the heap. */
@@ -150,6 +153,34 @@ final class BlockedQueueIT extends OneLockContext {
 
         assertThat(deadLetters).hasValue(80);
         assertThat(locks.context.getShutdownStrategy().isTimeoutOccurred()).isFalse();
+    }
+
+    /** No order is in a lock step during the first tenth of the stop. Order 1 then outlasts order 2. */
+    @ParameterizedTest
+    @CsvSource({"InOnly, ''", "InOut, ''", "InOnly, &timeout=20s"})
+    @Tag("slow")
+    void aBacklogBehindLongWorkRunsSideBySideInAStop(ExchangePattern pattern, String option) throws Exception {
+        locks.context.getShutdownStrategy().setTimeout(15);
+        Lease theirs = locks.keptByOther("order-1");
+        startRoutes(r -> r.from("seda:work").to(LOCK + option).process(exchange -> {
+            int order = exchange.getMessage().getBody(Integer.class);
+            locks.journal.write("began " + order);
+            if (order == 0) {
+                await().until(locks.context::isStopping);
+                Thread.sleep(3_000);
+                CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS).execute(theirs::release);
+            } else if (order == 1) {
+                await().until(() -> locks.journal.count("done 2") == 1);
+            }
+            locks.journal.write("done " + order);
+        }));
+        ProducerTemplate sender = locks.template();
+        IntStream.range(0, 3).forEach(order -> sender.sendBody("seda:work?waitForTaskToComplete=Never", pattern, order));
+        await().until(() -> locks.journal.count("began 0") == 1);
+
+        locks.context.stop();
+
+        assertThat(locks.journal.entries()).contains("done 0", "done 1", "done 2");
     }
 
     @Test

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.camel;
 
-import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.Service;
 import org.apache.camel.StatefulService;
 import org.apache.camel.spi.ShutdownPrepared;
+import org.apache.camel.util.StopWatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,20 +34,18 @@ public enum RouteStopState {
     /**
      * Adds a service to the route that notices its stop. Call this before each start of the consumer, which Camel also
      * starts again if it aborts a stop.
-     *
-     * @param clock gives null until an exchange of the route has needed a clock
      */
-    public static void watch(Route route, Supplier<@Nullable Ticker> clock) {
+    public static void watch(Route route) {
         Listener known = serviceOf(route, Listener.class);
         if (known != null) {
             known.isStopAsked = false;
             known.isSuspending = false;
-            known.stopNanos = null;
+            known.sinceStop = null;
             known.untilResumed = RUNNING;
         } else {
             // Camel prepares the services in their order, and those behind the consumer may block.
             List<Service> services = route.getServices();
-            services.add(Math.max(0, services.indexOf(route.getConsumer())), new Listener(route, clock));
+            services.add(Math.max(0, services.indexOf(route.getConsumer())), new Listener(route));
         }
     }
 
@@ -75,7 +72,7 @@ public enum RouteStopState {
         Listener listener = serviceOf(route, Listener.class);
         if (listener != null) {
             listener.isInFinalDrain = isFinal;
-            listener.updateStop(listener.now());
+            listener.updateStop();
         }
     }
 
@@ -84,10 +81,10 @@ public enum RouteStopState {
      * route, which it will cut off at the shutdown time-out. Empty unless a stop {@linkplain #isDue is due}, or a
      * suspension or such a drain runs.
      */
-    public static Optional<Duration> timeInStop(Route route, long nowNanos) {
+    public static Optional<Duration> timeInStop(Route route) {
         return Optional.ofNullable(serviceOf(route, Listener.class))
-                .map(listener -> listener.waitsSince(nowNanos))
-                .map(since -> Duration.ofNanos(nowNanos - since));
+                .map(Listener::waitOfCamel)
+                .map(wait -> Duration.ofMillis(wait.taken()));
     }
 
     /** Whether Camel or a route policy stops the consumer or has stopped it. */
@@ -120,14 +117,13 @@ public enum RouteStopState {
     private static final class Listener implements Service, ShutdownPrepared {
 
         private final Route route;
-        private final Supplier<@Nullable Ticker> clock;
         private volatile boolean isStopAsked;
         private volatile boolean isInFinalDrain;
 
-        /** When the stop or the suspension began. Without a clock at that time, it is when a waiter first saw it. */
-        private volatile @Nullable Long stopNanos;
+        /** These use Camel's clock, as its time-out does. The route may have no engine yet when its stop begins. */
+        private volatile @Nullable StopWatch sinceStop;
 
-        private volatile @Nullable Long suspensionNanos;
+        private volatile @Nullable StopWatch sinceSuspension;
 
         /** Whether a suspension waits while the consumer still runs, as that of {@code seda:} does. */
         private volatile boolean isSuspending;
@@ -138,8 +134,7 @@ public enum RouteStopState {
          */
         private volatile RouteStopState untilResumed = RUNNING;
 
-        Listener(Route route, Supplier<@Nullable Ticker> clock) {
-            this.clock = clock;
+        Listener(Route route) {
             this.route = route;
         }
 
@@ -149,39 +144,27 @@ public enum RouteStopState {
                 untilResumed = STOPPING; // Camel also forces a suspension that has timed out
                 isSuspending = false;
             } else if (suspendOnly && route.supportsSuspension()) {
-                suspensionNanos = now();
+                sinceSuspension = new StopWatch();
                 untilResumed = SUSPENDED;
                 isSuspending = consumes(route); // Camel calls again once it has suspended the consumer
             } else {
                 isStopAsked = true;
-                updateStop(now());
+                updateStop();
             }
         }
 
-        @Nullable
-        Long now() {
-            Ticker known = clock.get();
-            return known == null ? null : known.nanosNotAhead();
-        }
-
-        void updateStop(@Nullable Long now) {
+        void updateStop() {
             if (!isInFinalDrain && !isDue(route)) {
-                stopNanos = null;
-            } else if (stopNanos == null) {
-                stopNanos = now;
+                sinceStop = null;
+            } else if (sinceStop == null) {
+                sinceStop = new StopWatch();
             }
         }
 
         @Nullable
-        Long waitsSince(long now) {
-            updateStop(now);
-            if (stopNanos != null || !(isSuspending || state() == SUSPENDED)) {
-                return stopNanos;
-            }
-            if (suspensionNanos == null) {
-                suspensionNanos = now;
-            }
-            return suspensionNanos;
+        StopWatch waitOfCamel() {
+            updateStop();
+            return sinceStop == null && (isSuspending || state() == SUSPENDED) ? sinceSuspension : sinceStop;
         }
 
         RouteStopState state() {
