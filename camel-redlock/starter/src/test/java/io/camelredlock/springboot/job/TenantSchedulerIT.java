@@ -124,7 +124,8 @@ final class TenantSchedulerIT {
             return new Wrapping(
                     members,
                     task -> () -> retries.execute(attempt -> {
-                        if (attempt.getRetryCount() > 1) {
+                        // A late retry falls into the next tick, and then throws the job's own exception again.
+                        if (attempt.getRetryCount() > 0 && !(attempt.getLastThrowable() instanceof ArithmeticException)) {
                             members.notes.add("error " + attempt.getLastThrowable());
                         }
                         task.run();

@@ -7,6 +7,7 @@ import io.camelredlock.component.internal.transaction.OrderedCompletion;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 public final class LateCopy extends OrderedCompletion implements CopyUnitOfWork.Receiver {
 
     private static final Duration FIRST_LOOK = Duration.ofMillis(50);
+
+    /** A look that is still due keeps the timer thread alive after a stop. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
     /** The step that has made the copy. Null if the original has never met a lease. */
     private final @Nullable StepInProgress origin;
@@ -109,7 +113,7 @@ public final class LateCopy extends OrderedCompletion implements CopyUnitOfWork.
             if (hasEnded(shared) && !hasOriginalRunThem) {
                 engine.runOnRouteThread(ifMissed);
             } else if (!hasOriginalRunThem) {
-                watch(engine, pause.multipliedBy(2), shared, ifMissed);
+                watch(engine, Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE)), shared, ifMissed);
             }
         });
     }
