@@ -106,7 +106,10 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
      */
     boolean maySetGoodPartAside() {
         if (source != Source.TICK) {
-            return hold == Hold.WRAPS_INTERRUPT && shape.sendsUnseen() && handler.takesAll();
+            return shape.sendsUnseen()
+                    && (hold == Hold.WRAPS_INTERRUPT
+                            ? handler.takesAll()
+                            : source == Source.FOLDER_WITH_JAVA_LOCK && handler == Handler.DEAD_LETTERS);
         }
         boolean hasCatchAll = handler.takesAll() || shape == Shape.CATCH_ALL;
         return shape == Shape.BREAKER

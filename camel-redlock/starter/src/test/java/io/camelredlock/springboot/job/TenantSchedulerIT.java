@@ -28,6 +28,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
+import org.springframework.test.util.AopTestUtils;
 
 /** A scheduler that calls a job for each tenant gets an error, and no ordinary one does. */
 @Tag("slow")
@@ -293,7 +294,9 @@ final class TenantSchedulerIT {
         for (int firings : List.of(2, 4, 6)) {
             soon().until(() ->
                     members.notes("fired").size() + members.notes("error").size() >= firings);
+            // Spring 6 knows the tasks by the proxy, and Spring 7 by its target.
             scheduling.postProcessBeforeDestruction(bean, "hourly");
+            scheduling.postProcessBeforeDestruction(AopTestUtils.getUltimateTargetObject(bean), "hourly");
             scheduling.postProcessAfterInitialization(bean, "hourly");
         }
 
