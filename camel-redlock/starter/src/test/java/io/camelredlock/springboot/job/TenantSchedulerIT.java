@@ -268,8 +268,10 @@ final class TenantSchedulerIT {
     void anApplicationMayRunSpringsTaskAsItFires() {
         members.start(List.of(WarmingUp.class, Hourly.class));
 
+        // A firing that comes before the jobs have started is repeated.
         soon().until(() ->
-                members.notes("fired").size() + members.notes("error").size() == 2);
+                members.notes("fired").size() + members.notes("error").size() >= 2);
+        List.of("rate", "delay").forEach(job -> members.awaitNotes(job, 1));
 
         assertThat(members.notes("error")).isEmpty();
     }
