@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.outage;
+
+import org.apache.camel.CamelContext;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.processor.RecipientList;
+import org.apache.camel.support.SynchronizationAdapter;
+
+/**
+ * Tells {@link GiveBack} that one recipient of a recipientList has met one of {@link OurFailures}. A bean among the
+ * recipients has no step of its own, so a strategy or a dead letter channel could hide its failure from all steps.
+ */
+public final class RecipientWatch extends SynchronizationAdapter {
+
+    private final ItemShare whole;
+
+    private RecipientWatch(ItemShare whole) {
+        this.whole = whole;
+    }
+
+    /** Gives each recipient a watch. With a shared unit of work, Camel itself passes the failure to the whole. */
+    public static void addTo(RecipientList list, CamelContext context) {
+        SourceRoutes routes = SourceRoutes.of(context);
+        Processor ofUser = list.getOnPrepare();
+        list.setOnPrepare(part -> {
+            SourceRoute source = list.isShareUnitOfWork() ? null : routes.find(part);
+            ItemShare whole = source != null && source.givesBack() ? source.origins.carriedShare(part) : null;
+            if (whole != null) {
+                part.getExchangeExtension().addOnCompletion(new RecipientWatch(whole));
+            }
+            if (ofUser != null) {
+                ofUser.process(part);
+            }
+        });
+    }
+
+    @Override
+    public void onDone(Exchange part) {
+        Exception thrown = OurFailures.in(part.getException());
+        Exception ours = thrown != null ? thrown : GiveBack.takenByCatchAll(part);
+        if (ours != null) {
+            whole.failureOfRecipient = ours;
+        }
+    }
+
+    @Override
+    public boolean allowHandover() {
+        return false;
+    }
+}
