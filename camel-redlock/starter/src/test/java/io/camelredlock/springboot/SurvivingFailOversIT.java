@@ -188,6 +188,7 @@ final class SurvivingFailOversIT {
             properties.setProperty(PREFIX + "nodes", hasSentinels ? nodes.addresses() : address.address());
             properties.setProperty(PREFIX + "balance", Boolean.toString(balances));
             properties.setProperty(PREFIX + "member-id", member);
+            properties.putIfAbsent(PREFIX + "key-prefix", "redlock:");
             synchronized (Deployment.class) { // Spring Boot sets up the logging of the whole JVM.
                 return launcher == Launcher.CAMEL_MAIN
                         ? startMain(properties, routes(member))

@@ -175,7 +175,8 @@ final class BlockedQueueIT extends OneLockContext {
             locks.journal.write("done " + order);
         }));
         ProducerTemplate sender = locks.template();
-        IntStream.range(0, 3).forEach(order -> sender.sendBody("seda:work?waitForTaskToComplete=Never", pattern, order));
+        IntStream.range(0, 3)
+                .forEach(order -> sender.sendBody("seda:work?waitForTaskToComplete=Never", pattern, order));
         await().until(() -> locks.journal.count("began 0") == 1);
 
         locks.context.stop();

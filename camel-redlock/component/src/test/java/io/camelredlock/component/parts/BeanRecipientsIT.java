@@ -33,9 +33,8 @@ class BeanRecipientsIT extends OneItem {
         };
         Processor clean = part -> part.removeProperties("*");
         member.withShortTtl()
-                .route(TestRoutes.of(r -> r.from("direct:list")
-                        .errorHandler(r.noErrorHandler())
-                        .recipientList(r.constant("bean:book"))));
+                .route(TestRoutes.of(r ->
+                        r.from("direct:list").errorHandler(r.noErrorHandler()).recipientList(r.constant("bean:book"))));
         member.context.getRegistry().bind("book", book);
         member.context.getRegistry().bind("clean", clean);
         member.context.getRegistry().bind("take", journal.step("taken"));

@@ -126,7 +126,8 @@ final class TenantSchedulerIT {
                     members,
                     task -> () -> retries.execute(attempt -> {
                         // A late retry falls into the next tick, and then throws the job's own exception again.
-                        if (attempt.getRetryCount() > 0 && !(attempt.getLastThrowable() instanceof ArithmeticException)) {
+                        if (attempt.getRetryCount() > 0
+                                && !(attempt.getLastThrowable() instanceof ArithmeticException)) {
                             members.notes.add("error " + attempt.getLastThrowable());
                         }
                         task.run();
