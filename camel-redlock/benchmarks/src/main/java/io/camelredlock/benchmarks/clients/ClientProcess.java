@@ -2,12 +2,12 @@
 package io.camelredlock.benchmarks.clients;
 
 import io.camelredlock.component.RedlockComponent;
+import io.camelredlock.springboot.CurrentLock;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,19 +63,23 @@ public final class ClientProcess implements AutoCloseable {
 
     private static String classPath(String name, String todays) {
         return switch (name) {
-            case BASELINE -> Path.of(System.getProperty(BASELINE)) + File.separator + "*" + File.pathSeparator + todays;
-            case PLAIN_CAMEL ->
-                Stream.of(todays.split(File.pathSeparator))
-                        .filter(entry -> !isComponent(entry))
-                        .collect(Collectors.joining(File.pathSeparator));
+            case BASELINE ->
+                Path.of(System.getProperty(BASELINE)) + File.separator + "*" + File.pathSeparator
+                        + withoutPlugins(todays);
+            case PLAIN_CAMEL -> withoutPlugins(todays);
             default -> todays;
         };
     }
 
-    private static boolean isComponent(String entry) {
-        URL component =
-                RedlockComponent.class.getProtectionDomain().getCodeSource().getLocation();
-        return Path.of(URI.create(component.toString())).equals(Path.of(entry).toAbsolutePath());
+    /** Removes the component and the starter, which Camel and Spring Boot would load wherever they stand. */
+    private static String withoutPlugins(String classPath) {
+        List<Path> plugins = Stream.of(RedlockComponent.class, CurrentLock.class)
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .map(jar -> Path.of(URI.create(jar.toString())))
+                .toList();
+        return Stream.of(classPath.split(File.pathSeparator))
+                .filter(entry -> !plugins.contains(Path.of(entry).toAbsolutePath()))
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     /** Starts a JVM with default settings for the {@link LockClient} of this name. */
