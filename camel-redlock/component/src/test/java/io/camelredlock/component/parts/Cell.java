@@ -119,10 +119,11 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
 
     /**
      * Whether the slow step finishes the item, which then must not come again. Without a handler, Camel itself fails a
-     * step that ends after its stop.
+     * step that ends after its stop. A transaction that it rolls back then has finished nothing.
      */
     boolean keepsFinishedItem() {
         boolean isUnsure = shape.failsIfItEndsLate()
+                || (handler == Handler.DEAD_LETTERS && shape == Shape.TRANSACTED)
                 || (handler.name().startsWith("DEAD_LETTERS") && shape.name().startsWith("RECIPIENT"));
         return source.isFolder()
                 && source.isLed()
