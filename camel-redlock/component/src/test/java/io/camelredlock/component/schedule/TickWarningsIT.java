@@ -110,7 +110,11 @@ final class TickWarningsIT extends TwoTickingContexts {
             first.context.stop();
 
             soon().until(timers::isTerminated);
-            assertThat(log.lines()).noneMatch(line -> line.contains("Exception"));
+            // A timer of an earlier test's context may still write a line.
+            String ownThreads = "[Camel (" + first.context.getName() + ")";
+            assertThat(log.lines())
+                    .filteredOn(line -> line.startsWith(ownThreads) || !line.startsWith("[Camel ("))
+                    .noneMatch(line -> line.contains("Exception"));
         }
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.camel;
 
+import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,7 +10,6 @@ import org.apache.camel.Route;
 import org.apache.camel.Service;
 import org.apache.camel.StatefulService;
 import org.apache.camel.spi.ShutdownPrepared;
-import org.apache.camel.util.StopWatch;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +30,11 @@ public enum RouteStopState {
 
     /** Camel stops the route or has stopped it, and may cut its exchanges short. */
     STOPPING;
+
+    /** Sets the clock that times the stops of all routes. Call this when an engine opens. */
+    public static void useClock(CamelContext context, Ticker clock) {
+        context.getCamelContextExtension().addContextPlugin(Ticker.class, clock);
+    }
 
     /**
      * Adds a service to the route that notices its stop. Call this before each start of the consumer, which Camel also
@@ -84,7 +89,7 @@ public enum RouteStopState {
     public static Optional<Duration> timeInStop(Route route) {
         return Optional.ofNullable(serviceOf(route, Listener.class))
                 .map(Listener::waitOfCamel)
-                .map(wait -> Duration.ofMillis(wait.taken()));
+                .map(Moment::elapsed);
     }
 
     /** Whether Camel or a route policy stops the consumer or has stopped it. */
@@ -114,16 +119,28 @@ public enum RouteStopState {
         return null;
     }
 
+    private record Moment(Ticker clock, long nanos) {
+
+        static @Nullable Moment now(Route route) {
+            Ticker clock = route.getCamelContext().getCamelContextExtension().getContextPlugin(Ticker.class);
+            return clock == null ? null : new Moment(clock, clock.nanosNotAhead());
+        }
+
+        Duration elapsed() {
+            return Duration.ofNanos(clock.nanosNotAhead() - nanos);
+        }
+    }
+
     private static final class Listener implements Service, ShutdownPrepared {
 
         private final Route route;
         private volatile boolean isStopAsked;
         private volatile boolean isInFinalDrain;
 
-        /** These use Camel's clock, as its time-out does. The route may have no engine yet when its stop begins. */
-        private volatile @Nullable StopWatch sinceStop;
+        /** When the stop or the suspension began. Without an engine at that time, it is when a waiter first saw it. */
+        private volatile @Nullable Moment sinceStop;
 
-        private volatile @Nullable StopWatch sinceSuspension;
+        private volatile @Nullable Moment sinceSuspension;
 
         /** Whether a suspension waits while the consumer still runs, as that of {@code seda:} does. */
         private volatile boolean isSuspending;
@@ -144,7 +161,7 @@ public enum RouteStopState {
                 untilResumed = STOPPING; // Camel also forces a suspension that has timed out
                 isSuspending = false;
             } else if (suspendOnly && route.supportsSuspension()) {
-                sinceSuspension = new StopWatch();
+                sinceSuspension = Moment.now(route);
                 untilResumed = SUSPENDED;
                 isSuspending = consumes(route); // Camel calls again once it has suspended the consumer
             } else {
@@ -157,14 +174,20 @@ public enum RouteStopState {
             if (!isInFinalDrain && !isDue(route)) {
                 sinceStop = null;
             } else if (sinceStop == null) {
-                sinceStop = new StopWatch();
+                sinceStop = Moment.now(route);
             }
         }
 
         @Nullable
-        StopWatch waitOfCamel() {
+        Moment waitOfCamel() {
             updateStop();
-            return sinceStop == null && (isSuspending || state() == SUSPENDED) ? sinceSuspension : sinceStop;
+            if (sinceStop != null || !(isSuspending || state() == SUSPENDED)) {
+                return sinceStop;
+            }
+            if (sinceSuspension == null) {
+                sinceSuspension = Moment.now(route);
+            }
+            return sinceSuspension;
         }
 
         RouteStopState state() {
