@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.fitness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.camel.Route;
 
 /** Everything that {@link LeaderFitness} asks of the election of its namespace. No method blocks. */
@@ -42,8 +43,11 @@ public interface FitnessPort {
     /** Names the application's listeners that have not yet returned from the news of a loss. */
     List<String> busyListeners();
 
-    /** Whether the namespace has a single route, which Camel still stops after the end of a term. */
-    boolean isOnlyRouteStopping();
+    /**
+     * Returns the stops that Camel still runs after the end of a term, if the namespace has a single route. A stop
+     * equals no later one.
+     */
+    Set<?> stopsOfOnlyRoute();
 
     Duration shutdownTimeout();
 
