@@ -72,7 +72,7 @@ public final class ExchangeWork implements SafeCopyProperty {
     /** Keeps the completions while the exchange runs beside others in one unit of work. */
     private @Nullable CopyUnitOfWork ownUnit;
 
-    // What has happened to its work.
+    // These fields record the course of its work.
 
     /** The exchanges whose leases this one sees: first itself, and then its originals. */
     private List<HoldingExchange> holders = List.of();
@@ -96,7 +96,7 @@ public final class ExchangeWork implements SafeCopyProperty {
     /** Whether an {@link Error} of a step becomes a failure of the exchange. */
     private boolean failsOnError;
 
-    /** What catches an Error of the present step behind a clustered poller. Only {@code steps} knows its type. */
+    /** This guard catches an Error of the present step behind a clustered poller. Only {@code steps} knows its type. */
     public @Nullable Object errorGuard;
 
     /** The fencing token with which a RedlockLeadershipPolicy has last admitted the exchange. */

@@ -5,7 +5,7 @@ import io.camelredlock.component.internal.copies.StepInProgress;
 import java.util.function.BooleanSupplier;
 
 /**
- * What the model of a route tells of one step, as far as the leases of an exchange depend on it.
+ * The leases of an exchange depend on these facts about one step, which come from the model of its route.
  *
  * @param isOutermost whether the step is a direct child of its route
  * @param isSentAway whether it belongs to a parallel onCompletion, whose copy no step makes and nobody waits for
