@@ -29,10 +29,10 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - name: Install the JDK and git
+      - name: Install git and other tools
         run: |
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends openjdk-17-jdk-headless git curl ca-certificates procps bzip2 unzip
+          apt-get install -y -qq --no-install-recommends git curl ca-certificates procps bzip2 unzip
           git config --global --add safe.directory '*'
           # Java takes the home folder from the user's account, and the shell from HOME, which the runner changes.
           mkdir -p /root/.m2
@@ -42,6 +42,10 @@ jobs:
           # The tests of upgrades compile earlier releases from the history.
           fetch-depth: 0
           persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - uses: actions/cache@v5
         with:
           path: /root/.m2
@@ -50,12 +54,11 @@ jobs:
       - name: Run the gate
         if: matrix.run == 'gate'
         run: .ci/run
-      - name: Install JDK 25, for the stages jdk-25 and threads
-        if: matrix.run != 'gate'
-        uses: actions/setup-java@v5
+      - name: Install Node.js, for the benchmark of node-redlock
+        if: matrix.run == 'soak'
+        uses: actions/setup-node@v5
         with:
-          distribution: temurin
-          java-version: 25
+          node-version: 26
       - name: Install micromamba, for newer servers and actionlint
         if: matrix.run != 'gate'
         uses: mamba-org/setup-micromamba@v3
@@ -68,9 +71,6 @@ jobs:
           RUN: ${{ matrix.run }}
           GIVEN_SEED: ${{ inputs.seed }}
         run: |
-          ln -s "$JAVA_HOME" /usr/lib/jvm/temurin-25
-          export JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64
-          export PATH="$JAVA_HOME/bin:$PATH"
           SEED=${GIVEN_SEED:-$(($(date +%s) / 604800))} # the number of the week
           export SEED
           if [ "$RUN" = soak ]; then .ci/run soak $((SEED % 4 + 1))/4; else .ci/run "$RUN"; fi
@@ -92,7 +92,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Install the jars, as the README says
         run: .\mvnw.cmd --batch-mode -Dfast -Prun -pl "camel-redlock/bom,camel-redlock/starter,camel-redlock/testkit" -am install

@@ -155,12 +155,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId>
+      <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-jakarta-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.activemq</groupId>
+      <groupId>org.apache.artemis</groupId>
       <artifactId>artemis-jakarta-client</artifactId>
       <scope>test</scope>
     </dependency>
@@ -173,7 +173,7 @@
     <dependency>
       <groupId>org.apache.sshd</groupId>
       <artifactId>sshd-sftp</artifactId>
-      <version>2.16.0</version>
+      <version>2.21.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -191,7 +191,7 @@
     <dependency>
       <groupId>org.messaginghub</groupId>
       <artifactId>pooled-jms</artifactId>
-      <version>3.1.9</version>
+      <version>3.2.6</version>
       <scope>test</scope>
     </dependency>
     <!-- Their routes are only checked and never start, so they need no means to connect. -->
@@ -236,7 +236,7 @@
     <dependency>
       <groupId>jakarta.xml.bind</groupId>
       <artifactId>jakarta.xml.bind-api</artifactId>
-      <version>4.0.4</version>
+      <version>4.0.6</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -14,6 +14,10 @@
   <version>1</version>
   <description>The samples of src-docs/start/first-job.md and src-docs/start/first-lock.md, with no more than their dependencies</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -55,7 +55,7 @@ final class ApplicationLibraries {
                 "--batch-mode",
                 "--file=" + pom,
                 "-P" + profiles,
-                "org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath",
+                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
                 "-Dmdep.outputFile=" + libraries);
         if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
             throw new IOException("'" + String.join(" ", command) + "' failed");

@@ -206,7 +206,7 @@ final class HandOver {
 
     private void closeAll() throws Exception {
         while (!opened.isEmpty()) {
-            opened.remove(opened.size() - 1).close();
+            opened.removeLast().close();
         }
     }
 

@@ -57,7 +57,7 @@ final class RouteGroup implements AutoCloseable {
     }
 
     private ClientProcess newest() {
-        return members.get(members.size() - 1);
+        return members.getLast();
     }
 
     /** Waits until the newest member has run so many routes, and returns their numbers. */

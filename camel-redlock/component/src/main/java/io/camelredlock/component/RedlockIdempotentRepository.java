@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
         description = "Processes each message or file once in a cluster, with leases and marks on Redis (Redlock)",
         annotations = {"interfaceName=org.apache.camel.spi.IdempotentRepository"})
 @Configurer(extended = true, generateConfigurer = false) // pom.xml generates it
+@SuppressWarnings("this-escape") // Its parts store the reference, and use it only after the construction.
 public class RedlockIdempotentRepository extends ServiceSupport
         implements IdempotentRepository, CamelContextAware, FeatureMarkers.Keys {
 

@@ -57,7 +57,7 @@ public class Mqtt5Subscriber extends PahoMqtt5Component {
         protected void doStart() throws Exception {
             subscribeAnew();
             watch = Executors.newSingleThreadScheduledExecutor();
-            var unused = watch.scheduleWithFixedDelay(this::reconnect, 5, 5, TimeUnit.SECONDS);
+            var _ = watch.scheduleWithFixedDelay(this::reconnect, 5, 5, TimeUnit.SECONDS);
         }
 
         private void subscribeAnew() throws Exception {

@@ -35,7 +35,7 @@ class OneFailureTest {
     private static final int MOST = Integer.getInteger("failures", 60);
 
     /** One engine that meets the error, and another that does not. */
-    private static final class Scene {
+    static final class Scene {
         private final OneFailure failure;
         private final ModelCluster cluster = new ModelCluster(3);
         private final List<ModelNode> links = new ArrayList<>();

@@ -226,14 +226,13 @@ public final class Interleavings {
 
     /** The next order, in which the last choice that has another one left takes that. */
     private boolean next() {
-        int last = path.size() - 1;
-        while (last >= 0 && path.get(last) + 1 == widths.get(last)) {
-            path.remove(last);
-            widths.remove(last--);
+        while (!path.isEmpty() && path.getLast() + 1 == widths.getLast()) {
+            path.removeLast();
+            widths.removeLast();
         }
-        if (last >= 0) {
-            path.set(last, path.get(last) + 1);
+        if (!path.isEmpty()) {
+            path.add(path.removeLast() + 1);
         }
-        return last >= 0;
+        return !path.isEmpty();
     }
 }

@@ -52,6 +52,7 @@ final class HealthGroups implements BeanPostProcessor {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static Adjusted adjust(Object group, @Nullable Adjusted known) {
         return known != null && known.group() == group ? known : new Adjusted(group, withoutIndicator(group));
     }

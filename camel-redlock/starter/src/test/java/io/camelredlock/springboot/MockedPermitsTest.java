@@ -15,7 +15,7 @@ final class MockedPermitsTest {
     void theConstructorAsksTheEngineNothing() {
         Redlock engine = mock(Redlock.class);
 
-        Permits unused = new Permits(engine, 2);
+        var _ = new Permits(engine, 2);
 
         verifyNoInteractions(engine);
     }

@@ -253,7 +253,7 @@ final class SurvivingFailOversIT {
                                     .allMatch(
                                             namespace -> ticksOf(namespace).size() > before.getOrDefault(namespace, 0))
                             && ticks.values().stream()
-                                            .map(all -> all.get(all.size() - 1).member())
+                                            .map(all -> all.getLast().member())
                                             .distinct()
                                             .count()
                                     == members);

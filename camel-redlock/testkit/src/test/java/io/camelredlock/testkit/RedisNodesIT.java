@@ -16,6 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.params.SetParams;
 
 class RedisNodesIT {
 
@@ -121,7 +122,7 @@ class RedisNodesIT {
                 RedisNodes.builder().nodes(1).arguments("--appendonly", "yes", "--appendfsync", "always");
         try (RedisNodes nodes = durable.start()) {
             RedisNode node = nodes.get(0);
-            node.ask(jedis -> jedis.psetex("lock", 60_000, "token"));
+            node.ask(jedis -> jedis.set("lock", "token", SetParams.setParams().px(60_000)));
 
             node.kill();
             node.restart();

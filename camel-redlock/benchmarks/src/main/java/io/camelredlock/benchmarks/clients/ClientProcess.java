@@ -112,7 +112,7 @@ public final class ClientProcess implements AutoCloseable {
             Path script = Files.createDirectories(NODE_FOLDER).resolve("client.mjs");
             Files.copy(source, script, StandardCopyOption.REPLACE_EXISTING);
             String install =
-                    "npm install --silent --ignore-scripts --no-audit --prefix . redlock@5.0.0-beta.2 ioredis@5.11.1";
+                    "npm install --silent --ignore-scripts --no-audit --prefix . redlock@5.0.0-beta.2 ioredis@6.2.0";
             Process npm = new ProcessBuilder(install.split(" "))
                     .directory(NODE_FOLDER.toFile())
                     .start();

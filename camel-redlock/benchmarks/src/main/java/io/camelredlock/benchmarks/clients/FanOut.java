@@ -48,7 +48,7 @@ public final class FanOut implements LockClient {
     @Override
     public Runnable lock(String name) {
         String token = Callers.token();
-        Wire subscription = new Wire(nodes.get(nodes.size() - 1));
+        Wire subscription = new Wire(nodes.getLast());
         subscription.write(new CommandArguments(Protocol.Command.SUBSCRIBE).add(name));
         subscription.read();
         int granted = exchange(0, set(name, token));

@@ -62,7 +62,7 @@ final class UnsuspendableConsumerIT extends LeavingLeader {
 
     private void beginItem(boolean consumerWaits, ThrowingConsumer<RouteDefinition, Exception> addSteps)
             throws Exception {
-        a.context.addEndpoint("feed://items", new ProcessorEndpoint("feed://items", a.context, unused -> {}) {
+        a.context.addEndpoint("feed://items", new ProcessorEndpoint("feed://items", a.context, _ -> {}) {
             @Override
             public Consumer createConsumer(Processor steps) {
                 return new OneItem(this, steps, consumerWaits);

@@ -159,10 +159,11 @@ record LeavingRoutes(RouteBuilder r, ProducerTemplate template, ExecutorService 
             case TEMPLATE_SENDS_COPIES ->
                 List.of(exchange.copy(), exchange.copy()).forEach(e -> template.send(ENTER, e));
             case TEMPLATE_AWAITS_EXCHANGE -> template.asyncSend(ENTER, exchange).get();
-            case TEMPLATE_AWAITS_COPIES ->
-                CompletableFuture.allOf(
-                                template.asyncSend(ENTER, exchange.copy()), template.asyncSend(ENTER, exchange.copy()))
+            case TEMPLATE_AWAITS_COPIES -> {
+                CompletableFuture<Exchange> first = template.asyncSend(ENTER, exchange.copy());
+                CompletableFuture.allOf(first, template.asyncSend(ENTER, exchange.copy()))
                         .get();
+            }
             case TEMPLATE_REQUESTS_BODY -> template.requestBodyAndHeader(ENTER, "", Trial.HEADER, trial);
             case TEMPLATE_AWAITS_BODY -> askWithBody(trial).get();
             case TEMPLATE_QUEUES_EXCHANGE -> template.send(QUEUE, exchange);

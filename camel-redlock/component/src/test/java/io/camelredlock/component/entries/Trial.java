@@ -230,7 +230,7 @@ final class Trial {
     }
 
     private void linger() throws InterruptedException {
-        boolean unused = met.await(
+        var _ = met.await(
                 (defect == Defect.HOLDER_LOCKS_ANOTHER_NAME ? PATIENCE : LINGER).toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -29,15 +29,14 @@ final class HandlersOfLinesIT extends LineImport {
                 r.onException(Exception.class).handled(true).process(this::setAside);
             }
             String folder = folderWith(20);
-            RouteDefinition route =
-                    switch (source) {
-                        case "timer" -> r.from("master:orders:timer:fetch").pollEnrich(folder);
-                        case "job" ->
-                            r.from("timer:fetch")
-                                    .to("redlock:fetch?operation=oncePerTick")
-                                    .poll(folder, 500);
-                        default -> r.from("master:orders:" + folder);
-                    };
+            RouteDefinition route = switch (source) {
+                case "timer" -> r.from("master:orders:timer:fetch").pollEnrich(folder);
+                case "job" ->
+                    r.from("timer:fetch")
+                            .to("redlock:fetch?operation=oncePerTick")
+                            .poll(folder, 500);
+                default -> r.from("master:orders:" + folder);
+            };
             addWork(route.routeId("work").process(this::watchEnd).split(r.body().tokenize("\n")));
         });
 

@@ -137,8 +137,9 @@ final class SharedGroupsFindingsTest extends RoutesAtRest {
                             steps: [%2$s]
                 """;
         String send = "{to: 'log:batch'}";
-        String cure = "{idempotentConsumer: {simple: '${exchangeId}', idempotentRepository: once, steps: [%s]}}";
-        String yaml = route.formatted("plain", send) + route.formatted("cured", cure.formatted(send));
+        String cure = "{idempotentConsumer: {simple: '${exchangeId}', idempotentRepository: once, steps: [%s]}}"
+                .formatted(send);
+        String yaml = route.formatted("plain", send) + route.formatted("cured", cure);
 
         assertThat(findingsOf(r -> PluginHelper.getRoutesLoader(r.getContext())
                         .loadRoutes(ResourceHelper.fromString("routes.yaml", yaml))))

@@ -103,6 +103,6 @@ final class ReplicatedRedisIT {
     }
 
     private long lastToken() {
-        return tokens.get(tokens.size() - 1);
+        return tokens.getLast();
     }
 }

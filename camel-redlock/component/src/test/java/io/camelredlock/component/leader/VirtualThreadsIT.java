@@ -17,14 +17,11 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** Camel runs on virtual threads with one carrier thread, as in a container with one CPU. */
 @Tag("slow")
 @Tag("scenario")
 @Tag("virtual-threads")
-@EnabledForJreRange(min = JRE.JAVA_21)
 class VirtualThreadsIT {
 
     private static final String RESULT = "result: ";

@@ -272,7 +272,7 @@ final class SenderMakesWayIT extends SendingRoutes {
                     .setHeader("item", () -> name + sent.size() / 2)
                     .to(step + "&synchronous=true&lockName=${header.item}", AUDIT)
                     .process(exchange -> {
-                        assertThat(sent).filteredOn(Lease::isValid).containsExactly(sent.get(sent.size() - 1));
+                        assertThat(sent).filteredOn(Lease::isValid).containsExactly(sent.getLast());
                         assertThat(CarriedState.holdersOf(exchange)).isLessThan(4);
                     });
         });

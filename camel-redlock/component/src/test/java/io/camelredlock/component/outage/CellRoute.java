@@ -95,17 +95,14 @@ final class CellRoute extends RouteBuilder {
         });
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource(name + "-${header.order}");
-        ProcessorDefinition<?> guarded =
-                switch (cell.feature()) {
-                    case LOCK -> route.toD("redlock:" + name + "-${header.order}");
-                    case LOCK_POLICY -> route.policy(policy);
-                    case PERMITS -> route.to("redlock:" + name + "?permits=2");
-                    case REPOSITORY ->
-                        locksFiles()
-                                ? route
-                                : route.idempotentConsumer(header("item"), new RedlockIdempotentRepository(name));
-                    default -> route;
-                };
+        ProcessorDefinition<?> guarded = switch (cell.feature()) {
+            case LOCK -> route.toD("redlock:" + name + "-${header.order}");
+            case LOCK_POLICY -> route.policy(policy);
+            case PERMITS -> route.to("redlock:" + name + "?permits=2");
+            case REPOSITORY ->
+                locksFiles() ? route : route.idempotentConsumer(header("item"), new RedlockIdempotentRepository(name));
+            default -> route;
+        };
         guarded.process(referee::firstStep).process(referee::lastStep);
     }
 }

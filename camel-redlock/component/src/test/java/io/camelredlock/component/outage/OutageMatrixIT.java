@@ -108,7 +108,7 @@ class OutageMatrixIT {
         cells.removeIf(cell -> !LONG
                 && !covered.add(
                         cell.isSlow() ? List.of(cell.inlet(), cell.isLed()) : List.of(cell.feature(), cell.event())));
-        return cells;
+        return List.copyOf(cells);
     }
 
     private static List<List<Cell>> inRounds(List<Cell> cells) {

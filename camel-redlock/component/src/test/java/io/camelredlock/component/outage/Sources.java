@@ -49,19 +49,18 @@ final class Sources implements AutoCloseable {
 
     /** Creates an empty source, and returns the URI of its consumer. */
     String create(Inlet inlet, String name) throws Exception {
-        String uri =
-                switch (inlet.kind) {
-                    case "file" -> "file:" + Files.createDirectories(folder.resolve(name)) + "?sortBy=file:name";
-                    case "sql" -> {
-                        tables.execute("create table " + name + " (id int primary key, state varchar)");
-                        yield "sql:select id from NAME where state = 'new' order by id?onConsume=update NAME set state = 'done' where id = :#id and state = 'new'";
-                    }
-                    case "kafka" -> {
-                        kafka.create(List.of(name));
-                        yield "kafka:NAME?groupId=NAME&autoOffsetReset=earliest&brokers=" + kafka.address;
-                    }
-                    default -> inlet.kind + ":NAME";
-                };
+        String uri = switch (inlet.kind) {
+            case "file" -> "file:" + Files.createDirectories(folder.resolve(name)) + "?sortBy=file:name";
+            case "sql" -> {
+                tables.execute("create table " + name + " (id int primary key, state varchar)");
+                yield "sql:select id from NAME where state = 'new' order by id?onConsume=update NAME set state = 'done' where id = :#id and state = 'new'";
+            }
+            case "kafka" -> {
+                kafka.create(List.of(name));
+                yield "kafka:NAME?groupId=NAME&autoOffsetReset=earliest&brokers=" + kafka.address;
+            }
+            default -> inlet.kind + ":NAME";
+        };
         return (uri + inlet.options).replace("NAME", name);
     }
 

@@ -43,7 +43,7 @@ class CatchAllsIT extends OneItem {
 
     private static final String LOST = "ended with LeaseLostException";
 
-    private enum CatchAll {
+    enum CatchAll {
         DEAD_LETTERS,
         HANDLED,
         CONTINUED,

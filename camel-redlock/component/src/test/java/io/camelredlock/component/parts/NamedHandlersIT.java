@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class NamedHandlersIT extends OneItem {
 
-    private enum Place {
+    enum Place {
         CATCH_AROUND_SPLIT,
         CATCH_AROUND_CALLS,
         CATCH_IN_CALLER,

@@ -46,7 +46,7 @@ class ParkedItemsIT extends OneItem {
     private static final String ROWS =
             "sql:select * from work where state = 'new'?onConsumeFailed=update work set state = 'bad'";
 
-    private enum LateFailure {
+    enum LateFailure {
         ON_COMPLETION,
         OUTPUT_TYPE,
         SYNCHRONIZATION

@@ -54,10 +54,9 @@ abstract class TwoOnceMembers {
     }
 
     /** A thread waits once for each round trip, if the answer takes a while. */
-    @SuppressWarnings("deprecation") // Java 17 has no threadId
     static long waitsOfThisThread() {
         return ManagementFactory.getThreadMXBean()
-                .getThreadInfo(Thread.currentThread().getId())
+                .getThreadInfo(Thread.currentThread().threadId())
                 .getWaitedCount();
     }
 

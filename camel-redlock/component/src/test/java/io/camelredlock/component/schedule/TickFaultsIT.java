@@ -83,7 +83,7 @@ final class TickFaultsIT extends TwoTickingContexts {
         nodes.get(0).restartEmpty();
 
         soon().until(() -> work.entries().size() > before.size());
-        String[] last = before.get(before.size() - 1).split(" ", 2);
+        String[] last = before.getLast().split(" ", 2);
         String[] next = work.entries().get(before.size()).split(" ", 2);
         long missed = (Long.parseLong(next[0]) - Long.parseLong(last[0])) / 2_000 - 1;
         assertThat(missed).isPositive();

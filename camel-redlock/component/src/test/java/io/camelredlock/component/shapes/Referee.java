@@ -137,12 +137,11 @@ final class Referee {
         Ledger.Grant grant = Objects.requireNonNull(ledger.blocked);
         String resource = played.resource(played.critical());
         ledger.mayOverlap = () -> true;
-        Resource held =
-                switch (played.feature()) {
-                    case MASTER -> Resource.leadership(resource);
-                    case REPOSITORY -> new Resource(Resource.Space.ONCE, "orders:" + resource);
-                    default -> Resource.lock(resource);
-                };
+        Resource held = switch (played.feature()) {
+            case MASTER -> Resource.leadership(resource);
+            case REPOSITORY -> new Resource(Resource.Space.ONCE, "orders:" + resource);
+            default -> Resource.lock(resource);
+        };
         ledger.check(round.operator.forceRelease(held).wasHeld(), "Redis had no lease for the work");
         until("the holder notices its loss", () -> !grant.isValid());
         if (played.feature() == Feature.MASTER) {

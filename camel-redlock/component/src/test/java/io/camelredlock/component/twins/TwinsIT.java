@@ -160,7 +160,7 @@ final class TwinsIT {
             pairsOf(best).forEach(missing::remove);
             sample.add(best);
         }
-        return sample;
+        return List.copyOf(sample);
     }
 
     private static Stream<List<Object>> pairsOf(TwinCase played) {

@@ -94,7 +94,7 @@ public final class BusyLock {
     /** Lets a further caller of the last member ask now and then for the lock together with a free one. */
     public double percentWonWithSecondName(Duration timeout) {
         LeaseRequest both = request(Resource.lock(NAME), Resource.lock("other")).timeout(timeout);
-        return percentWon(() -> engines.get(engines.size() - 1).apply(both));
+        return percentWon(() -> engines.getLast().apply(both));
     }
 
     private double percentWon(Supplier<CompletableFuture<Optional<Lease>>> acquire) {

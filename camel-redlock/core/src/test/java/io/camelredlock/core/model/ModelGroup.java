@@ -83,7 +83,7 @@ public final class ModelGroup {
     }
 
     public Master master() {
-        return masters.get(masters.size() - 1);
+        return masters.getLast();
     }
 
     public Master masterAt(long nanos) {

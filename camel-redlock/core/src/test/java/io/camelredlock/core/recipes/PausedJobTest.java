@@ -103,12 +103,11 @@ final class PausedJobTest {
     @ParameterizedTest
     @CsvSource({"cron,true", "cron,false", "interval,true", "delay,true"})
     void ticksInAPauseAreNeitherDroppedNorOverdueNorCaughtUp(String kind, boolean isResumed) {
-        Schedule schedule =
-                switch (kind) {
-                    case "cron" -> minutely;
-                    case "interval" -> Schedule.every(MINUTE);
-                    default -> Schedule.withFixedDelay(MINUTE);
-                };
+        Schedule schedule = switch (kind) {
+            case "cron" -> minutely;
+            case "interval" -> Schedule.every(MINUTE);
+            default -> Schedule.withFixedDelay(MINUTE);
+        };
         ScheduledJob job = start(schedule);
         pauseAt(10, isResumed ? Duration.ofDays(1) : Duration.ofSeconds(250));
         passUntil(250);

@@ -87,13 +87,12 @@ final class ExtraFaults {
 
     /** A node that is days behind has no vote. If the others step as well, no two clocks might agree. */
     private void setWrong(ModelServer server, boolean onlyAhead) {
-        long millis =
-                switch (random.nextInt(4)) {
-                    case 0 -> 2 * DAY_MILLIS;
-                    case 1 -> DAY_MILLIS / 2;
-                    case 2 -> Duration.ofMinutes(1).toMillis();
-                    default -> ttlMillis / 2;
-                };
+        long millis = switch (random.nextInt(4)) {
+            case 0 -> 2 * DAY_MILLIS;
+            case 1 -> DAY_MILLIS / 2;
+            case 2 -> Duration.ofMinutes(1).toMillis();
+            default -> ttlMillis / 2;
+        };
         server.stepClock(Duration.ofMillis(onlyAhead || random.nextBoolean() ? millis : -millis));
         figures.count(Figure.NODE_CLOCK_WRONG);
     }

@@ -202,12 +202,11 @@ final class Faults {
     private void evict(ModelServer server) {
         int any = random.nextInt(
                 world.extras().contains(Extra.KEPT_LEDGERS) ? ModelServer.LEDGER : 2 * ModelServer.LEDGER);
-        int keys =
-                switch (random.nextInt(4)) {
-                    case 0 -> any;
-                    case 1 -> Integer.lowestOneBit(any);
-                    default -> ModelServer.KEY_AND_HASH;
-                };
+        int keys = switch (random.nextInt(4)) {
+            case 0 -> any;
+            case 1 -> Integer.lowestOneBit(any);
+            default -> ModelServer.KEY_AND_HASH;
+        };
         boolean hitsOther = world.extras().contains(Extra.SEVERAL_RESOURCES) && random.nextBoolean();
         Resource resource = hitsOther ? LockUser.OTHER_LOCK : target();
         figures.add(

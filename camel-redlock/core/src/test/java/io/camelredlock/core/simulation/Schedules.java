@@ -51,13 +51,12 @@ public final class Schedules {
 
     private SchedulePlan plan(long seed) {
         long place = Math.floorMod(seed, MIX);
-        Takeover trusting =
-                switch (Math.floorMod(seed, VARIANTS_EVERY)) {
-                    case 0, 20 -> Takeover.CONFIRMED;
-                    case 1 -> Takeover.MARKER;
-                    case 10, 30 -> Takeover.ROLL_CALL;
-                    default -> Takeover.GUARDED;
-                };
+        Takeover trusting = switch (Math.floorMod(seed, VARIANTS_EVERY)) {
+            case 0, 20 -> Takeover.CONFIRMED;
+            case 1 -> Takeover.MARKER;
+            case 10, 30 -> Takeover.ROLL_CALL;
+            default -> Takeover.GUARDED;
+        };
         Takeover drawn = place < 7 ? trusting : place < 9 ? Takeover.STRICT : Takeover.CLASSIC;
         return SchedulePlan.of(seed, onlyMode.isEmpty() ? drawn : Takeover.valueOf(onlyMode), onlyExtras);
     }

@@ -70,7 +70,7 @@ final class HandoverIT {
             giver.send("handover orders");
             Engines.await().until(() -> lines.stream().anyMatch(line -> line.startsWith("hands over")));
             giver.kill();
-            String handover = lines.get(lines.size() - 1).replace("hands over ", "");
+            String handover = lines.getLast().replace("hands over ", "");
 
             Redlock adopter = engines.connected(nodes, TTL);
             Lease adopted = adopter.adopt(handover, request -> request.autoExtend(true));

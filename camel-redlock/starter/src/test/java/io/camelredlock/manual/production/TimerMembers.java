@@ -111,8 +111,8 @@ final class TimerMembers implements AutoCloseable {
         long from = System.nanoTime() + time.toNanos();
         await("a run of the route")
                 .atMost(PATIENCE.plus(time))
-                .until(() -> !runs.isEmpty() && runs.get(runs.size() - 1).nanos() - from > 0);
-        return runs.get(runs.size() - 1);
+                .until(() -> !runs.isEmpty() && runs.getLast().nanos() - from > 0);
+        return runs.getLast();
     }
 
     /** Waits until the route runs, and each member has all nodes, no wait and no obstacle to a fail-over. */

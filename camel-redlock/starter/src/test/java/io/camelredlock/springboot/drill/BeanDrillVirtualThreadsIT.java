@@ -13,13 +13,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 @Tag("slow")
 @Tag("scenario")
 @Tag("virtual-threads")
-@EnabledForJreRange(min = JRE.JAVA_21)
 final class BeanDrillVirtualThreadsIT {
 
     private static final String VIRTUAL_THREADS = "spring.threads.virtual.enabled";

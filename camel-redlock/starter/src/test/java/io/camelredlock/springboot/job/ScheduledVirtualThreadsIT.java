@@ -4,14 +4,11 @@ package io.camelredlock.springboot.job;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** The twins of {@link ScheduledTwinsIT} on Spring Boot's virtual threads. */
 @Tag("slow")
 @Tag("scenario")
 @Tag("virtual-threads")
-@EnabledForJreRange(min = JRE.JAVA_21)
 final class ScheduledVirtualThreadsIT {
 
     @Test

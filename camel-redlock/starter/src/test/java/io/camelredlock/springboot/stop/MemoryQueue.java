@@ -22,6 +22,7 @@ final class MemoryQueue {
         return fake(ConnectionFactory.class, "");
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private <T> T fake(Class<T> type, String text) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),

@@ -51,7 +51,7 @@ record PartitionLedgers(List<List<Tick>> ledgers) {
         Map<String, Integer> shares = new TreeMap<>();
         ledgers.stream()
                 .filter(ledger -> !ledger.isEmpty())
-                .map(ledger -> ledger.get(ledger.size() - 1))
+                .map(ledger -> ledger.getLast())
                 .filter(last -> last.nanos() >= nanos)
                 .forEach(last -> shares.merge(last.member(), 1, Integer::sum));
         return shares;

@@ -159,6 +159,7 @@ final class Picture {
         }
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The example does not depend on the annotations of Error Prone.
     private void add(String element, Object... values) {
         svg.append(String.format(Locale.ROOT, element, values)).append('\n');
     }

@@ -26,6 +26,6 @@ record ExampleRun(OptionalInt exitStatus, List<String> lines) {
     }
 
     String lastLine() {
-        return lines.get(lines.size() - 1);
+        return lines.getLast();
     }
 }

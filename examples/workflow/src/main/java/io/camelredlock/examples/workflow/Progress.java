@@ -23,8 +23,7 @@ enum Progress {
         if (written.isEmpty()) {
             return DUE;
         }
-        if (written.equals(Verdict.STEPS)
-                || !ofOrder.get(ofOrder.size() - 1).run().equals(step.run())) {
+        if (written.equals(Verdict.STEPS) || !ofOrder.getLast().run().equals(step.run())) {
             return OBSOLETE;
         }
         return written.contains(step.step()) ? WRITTEN : DUE;

@@ -90,9 +90,9 @@ public final class OpenSteps {
     public synchronized void begin(StepInProgress step, BooleanSupplier mayDropExchange) {
         moves++;
         failure = null;
-        while (!steps.isEmpty() && steps.get(steps.size() - 1).hasStopped()) {
-            steps.remove(steps.size() - 1);
-            mayDrop.remove(mayDrop.size() - 1);
+        while (!steps.isEmpty() && steps.getLast().hasStopped()) {
+            steps.removeLast();
+            mayDrop.removeLast();
         }
         if (steps.size() >= sweepAt) { // Parallel parts end in any order.
             sweep();

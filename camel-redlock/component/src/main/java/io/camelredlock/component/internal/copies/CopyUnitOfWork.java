@@ -150,6 +150,7 @@ public final class CopyUnitOfWork implements InvocationHandler {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         String name = method.getName();
         if (name.equals("handoverSynchronization")) {
@@ -175,6 +176,7 @@ public final class CopyUnitOfWork implements InvocationHandler {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void before(String name, Object[] arguments) {
         switch (name) {
             case "removeSynchronization" -> completions.remove(arguments[0]);

@@ -52,6 +52,7 @@ public final class LateCopy extends OrderedCompletion implements CopyUnitOfWork.
      * Whether code has made the exchange with {@code Exchange.copy()}. Without a step to tell that, it asks the unit of
      * work for its exchange: a copy that Camel makes has that exchange's id, or has it as its correlation id.
      */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean isOne(Exchange exchange, @Nullable StepInProgress origin) {
         UnitOfWork unit = exchange.getUnitOfWork();
         if (origin != null && CopyUnitOfWork.isSameUnit(origin.unit().get(), unit)) {

@@ -49,7 +49,7 @@ final class ErrorText {
             text += ": " + masked(causes.get(0).toString(), secrets);
         }
         if (causes.size() > 1) {
-            text += ", caused by " + masked(causes.get(causes.size() - 1).toString(), secrets);
+            text += ", caused by " + masked(causes.getLast().toString(), secrets);
         }
         return text;
     }

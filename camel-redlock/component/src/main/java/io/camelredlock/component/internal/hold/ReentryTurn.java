@@ -93,6 +93,7 @@ public final class ReentryTurn {
     }
 
     /** Whether other exchanges may run in the entrant's unit of work at the same time. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean runsBesideOthers() {
         return entrant.isLateCopy() || (unit != null && CopyUnitOfWork.behind(unit) != unit);
     }

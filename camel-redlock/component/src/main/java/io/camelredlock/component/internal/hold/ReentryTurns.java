@@ -102,7 +102,7 @@ public final class ReentryTurns {
     @GuardedBy("this")
     private boolean mayEnter(ReentryTurn turn) {
         if (!openTurns.isEmpty()) {
-            return openTurns.get(openTurns.size() - 1).waitsFor(turn);
+            return openTurns.getLast().waitsFor(turn);
         }
         return holder().map(turn.entrant::keepsPaceWith).orElse(true);
     }
@@ -251,7 +251,7 @@ public final class ReentryTurns {
     }
 
     private synchronized @Nullable ReentryTurn takeNext() {
-        if (!openTurns.isEmpty() && !openTurns.get(openTurns.size() - 1).awaitsWaiter) {
+        if (!openTurns.isEmpty() && !openTurns.getLast().awaitsWaiter) {
             // Only an entrant that the newest turn waits for can enter, and there is none. A search at each arrival and
             // each return would stall a split with thousands of waiting parts.
             return null;
@@ -288,7 +288,7 @@ public final class ReentryTurns {
             if (all) {
                 own.forEach(this::end);
             } else if (!own.isEmpty()) {
-                leave(own.get(own.size() - 1));
+                leave(own.getLast());
             }
         }
     }

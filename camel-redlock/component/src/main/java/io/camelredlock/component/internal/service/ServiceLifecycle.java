@@ -193,6 +193,7 @@ public final class ServiceLifecycle extends LifecycleStrategySupport {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void onServiceRemove(CamelContext context, Service removed, Route route) {
         if (removed == service) {
             member.monitor().unregister();

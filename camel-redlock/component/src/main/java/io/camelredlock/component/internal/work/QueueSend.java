@@ -122,6 +122,7 @@ final class QueueSend {
      * Whether the step has failed, and the queue shows no sign of the exchange. A full {@code seda:} queue takes the
      * completions of an exchange before it rejects it, at least up to Camel 4.22.
      */
+    @SuppressWarnings("ReferenceEquality")
     private boolean isRefused(Exchange exchange) {
         Exception failure = exchange.getException();
         return failure != null

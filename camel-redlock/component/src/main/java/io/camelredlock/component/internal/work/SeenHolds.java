@@ -169,7 +169,7 @@ public final class SeenHolds {
     }
 
     static void showLast(List<Use> uses, Exchange exchange) {
-        Hold last = uses.isEmpty() ? null : uses.get(uses.size() - 1).hold();
+        Hold last = uses.isEmpty() ? null : uses.getLast().hold();
         exchange.setProperty(RedlockConstants.LEASE, last == null ? null : last.leaseOn(last.names()));
     }
 

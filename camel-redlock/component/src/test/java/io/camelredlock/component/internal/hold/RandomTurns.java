@@ -140,7 +140,7 @@ final class RandomTurns {
         if (open.isEmpty()) {
             return holders.isEmpty() || request.actor().isWithin(holders.get(0));
         }
-        Request inside = open.get(open.size() - 1);
+        Request inside = open.getLast();
         if (inside.isCall() && inside.thread().equals(request.thread()) && inside.arrival() < request.arrival()) {
             return true;
         }

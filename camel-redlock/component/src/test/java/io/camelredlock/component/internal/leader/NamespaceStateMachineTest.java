@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -53,14 +54,18 @@ final class NamespaceStateMachineTest {
     })
     void followsItsTable(ArgumentsAccessor row) {
         ElectionConditions conditions = new ElectionConditions(
-                row.get(1, ElectionConditions.Context.class),
-                row.getBoolean(2),
-                row.getBoolean(3),
-                row.get(4, BalancerCommand.class),
-                row.getBoolean(5),
-                row.getBoolean(6));
+                cell(row, 1, ElectionConditions.Context.class),
+                cell(row, 2, Boolean.class),
+                cell(row, 3, Boolean.class),
+                cell(row, 4, BalancerCommand.class),
+                cell(row, 5, Boolean.class),
+                cell(row, 6, Boolean.class));
 
-        assertThat(conditions.wanted(row.get(0, ElectionState.class))).isEqualTo(row.get(7, ElectionState.class));
+        assertThat(conditions.wanted(cell(row, 0, ElectionState.class))).isEqualTo(cell(row, 7, ElectionState.class));
+    }
+
+    private static <T> T cell(ArgumentsAccessor row, int column, Class<T> type) {
+        return Objects.requireNonNull(row.get(column, type));
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletionStage;
 
 /** An election, a route and a listener on a virtual clock. It fails the test when the machine breaks a promise. */
+@SuppressWarnings("this-escape") // The machine only stores its port.
 public class SimulatedNamespace implements StateMachinePort {
 
     static final Duration TIMEOUT = Duration.ofSeconds(3);

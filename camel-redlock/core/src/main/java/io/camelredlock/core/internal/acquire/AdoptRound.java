@@ -103,7 +103,7 @@ final class AdoptRound implements Round.Handler {
         }
         grants.mayHaveGranted().stream().forEach(node -> {
             List<Token> given = giversPartOn(node).tokens();
-            nodes.send(node, swap(List.of(grants.token()), given.get(given.size() - 1), proposals));
+            nodes.send(node, swap(List.of(grants.token()), given.getLast(), proposals));
         });
         return Optional.empty();
     }

@@ -173,7 +173,7 @@ final class JointLease implements LeaseView {
     }
 
     private Lease last() {
-        return parts.get(parts.size() - 1);
+        return parts.getLast();
     }
 
     private Lease only() {

@@ -44,16 +44,15 @@ public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missi
     public TakeoverDelay delay(String node) {
         String why = LogEscaping.of((missing.isEmpty() ? "" : " Missing: " + String.join(", ", missing) + ".")
                 + (obstacle.isEmpty() ? "" : " The reason: " + obstacle + "."));
-        String words =
-                switch (phase) {
-                    case OPEN, UNANSWERED -> "new locks wait until Redis has entered this member in the roll call.";
-                    case RUNNING ->
-                        "new locks wait until the members have answered the roll call, or else for "
-                                + fallBack.toMillis() + " ms." + why;
-                    case FALLEN_BACK ->
-                        "no roll call accounts for all earlier members, so new locks wait " + fallBack.toMillis()
-                                + " ms until earlier locks have expired." + (why.isEmpty() ? USUAL : why);
-                };
+        String words = switch (phase) {
+            case OPEN, UNANSWERED -> "new locks wait until Redis has entered this member in the roll call.";
+            case RUNNING ->
+                "new locks wait until the members have answered the roll call, or else for " + fallBack.toMillis()
+                        + " ms." + why;
+            case FALLEN_BACK ->
+                "no roll call accounts for all earlier members, so new locks wait " + fallBack.toMillis()
+                        + " ms until earlier locks have expired." + (why.isEmpty() ? USUAL : why);
+        };
         Duration left = phase == Phase.FALLEN_BACK ? Collections.max(List.of(fallBack, NEXT_NEWS)) : NEXT_NEWS;
         return new TakeoverDelay(TakeoverCause.ROLL_CALL, left, true, "Node " + node + ": " + words);
     }

@@ -22,6 +22,7 @@ final class GuardedMetrics implements Metrics {
         this.delegate = delegate;
     }
 
+    @SuppressWarnings("ReferenceEquality")
     static Metrics of(Metrics delegate) {
         return delegate == NONE ? NONE : new GuardedMetrics(delegate);
     }

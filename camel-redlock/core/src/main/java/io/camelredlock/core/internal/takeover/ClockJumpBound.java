@@ -92,12 +92,12 @@ final class ClockJumpBound {
      */
     private void dropSlowSamples(long low, long high) {
         while (!slices.isEmpty() && last().isSlow && last().fits(low, high)) {
-            slices.remove(slices.size() - 1);
+            slices.removeLast();
         }
     }
 
     private Slice last() {
-        return slices.get(slices.size() - 1);
+        return slices.getLast();
     }
 
     /** Returns the bound. */

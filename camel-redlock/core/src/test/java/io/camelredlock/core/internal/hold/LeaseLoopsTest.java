@@ -33,15 +33,13 @@ final class LeaseLoopsTest extends StoppingEngine {
     @ParameterizedTest
     @ValueSource(strings = {"acquire", "tryAcquire", "adopt", "permit", "acquireAsync"})
     void aLoopEndsAfterTheWholeTimeout(String source) throws Exception {
-        Lease lease =
-                switch (source) {
-                    case "acquire" -> acquire();
-                    case "tryAcquire" -> redlock.tryAcquire("feed").orElseThrow();
-                    case "adopt" -> redlock.adopt(acquire().handover(TTL));
-                    case "permit" -> new Permits(redlock, 2).acquire(feed).orElseThrow();
-                    default ->
-                        locks.watchForLoop(redlock.acquireAsync(feed).get().orElseThrow());
-                };
+        Lease lease = switch (source) {
+            case "acquire" -> acquire();
+            case "tryAcquire" -> redlock.tryAcquire("feed").orElseThrow();
+            case "adopt" -> redlock.adopt(acquire().handover(TTL));
+            case "permit" -> new Permits(redlock, 2).acquire(feed).orElseThrow();
+            default -> locks.watchForLoop(redlock.acquireAsync(feed).get().orElseThrow());
+        };
         loop(lease, TIMEOUT);
         stop(TIMEOUT);
 

@@ -5,6 +5,7 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.spi.Call;
 import io.camelredlock.core.spi.Command;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,6 @@ public final class ScriptCallGrouping {
                 lastGroups.put(resource, at);
             }
         }
-        return groups;
+        return Collections.unmodifiableList(groups);
     }
 }

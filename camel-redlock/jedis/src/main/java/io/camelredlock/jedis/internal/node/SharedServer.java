@@ -61,7 +61,7 @@ public final class SharedServer {
      * Sends a release. If this node finds the key gone, it passes on the answer of the other node, which may have
      * removed the key.
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // These futures never fail.
+    @SuppressWarnings({"FutureReturnValueIgnored", "ReferenceEquality"}) // These futures never fail.
     private Optional<Answer> release(Call call, CallQueue node) {
         CompletableFuture<Answer> own = new CompletableFuture<>();
         List<CompletableFuture<Answer>> pair = join(call.command(), own);

@@ -224,7 +224,7 @@ final class Subscriptions implements Runnable {
                 && message.size() > 1
                 && message.get(0) instanceof byte[] kind
                 && message.get(1) instanceof byte[] channel) {
-            dispatch(new String(kind, UTF_8), wanted.get(new String(channel, UTF_8)), message.get(message.size() - 1));
+            dispatch(new String(kind, UTF_8), wanted.get(new String(channel, UTF_8)), message.getLast());
         }
     }
 

@@ -48,14 +48,13 @@ public final class KeyNames {
 
     /** The key that stores the token. The channel for its releases has the same name. */
     public String own(Resource resource) {
-        String space =
-                switch (resource.space()) {
-                    case LOCK -> locks;
-                    case LEADERSHIP -> leaderships;
-                    case MEMBERS -> node;
-                    case ONCE -> works;
-                    case MARK -> marks;
-                };
+        String space = switch (resource.space()) {
+            case LOCK -> locks;
+            case LEADERSHIP -> leaderships;
+            case MEMBERS -> node;
+            case ONCE -> works;
+            case MARK -> marks;
+        };
         return space + resource.name();
     }
 

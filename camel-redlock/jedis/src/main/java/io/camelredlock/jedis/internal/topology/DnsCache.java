@@ -35,20 +35,11 @@ record DnsCache(int seconds, String setting, String remedy) {
     /** IP addresses, and the names of the loopback interface. */
     private static final Pattern NEVER_MOVES = Pattern.compile("[\\d.]+|.*:.*|(.*\\.)?localhost\\.?");
 
-    /** Empty if a security manager hides the settings. */
-    @SuppressWarnings("removal") // While a JVM can have a security manager, it changes the default.
-    static Optional<DnsCache> ofThisJvm() {
-        try {
-            return Optional.of(of(
-                    Security.getProperty(OF_SECURITY),
-                    System.getProperty(OF_SYSTEM),
-                    System.getSecurityManager() != null));
-        } catch (SecurityException hidden) {
-            return Optional.empty();
-        }
+    static DnsCache ofThisJvm() {
+        return of(Security.getProperty(OF_SECURITY), System.getProperty(OF_SYSTEM));
     }
 
-    static DnsCache of(@Nullable String ofSecurity, @Nullable String ofSystem, boolean hasSecurityManager) {
+    static DnsCache of(@Nullable String ofSecurity, @Nullable String ofSystem) {
         return number(ofSecurity, Integer::valueOf)
                 .map(seconds -> new DnsCache(
                         seconds,
@@ -57,7 +48,7 @@ record DnsCache(int seconds, String setting, String remedy) {
                 .or(() -> number(ofSystem, Integer::decode)
                         .map(seconds -> new DnsCache(seconds, OF_SYSTEM + " is " + seconds, USE_OPTION)))
                 .orElseGet(() -> new DnsCache(
-                        hasSecurityManager ? -1 : DEFAULT_SECONDS,
+                        DEFAULT_SECONDS,
                         "neither " + OF_SYSTEM + " nor the security property " + OF_SECURITY + " is set",
                         USE_OPTION));
     }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which settings of the JVM's DNS cache get a warning. The members have 17 s to reach a new master. */
 final class DnsCacheTest {
 
-    private static final DnsCache DEFAULT = DnsCache.of(null, null, false);
+    private static final DnsCache DEFAULT = DnsCache.of(null, null);
     private static final Duration LAG = Duration.ofSeconds(10);
 
     private static RedlockOptions engine(Takeover takeover) {
@@ -29,17 +29,15 @@ final class DnsCacheTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-               |      | false | for up to 30 s (neither sun.net.inetaddr.ttl nor          | with -Dsun.net.inetaddr.ttl=1
-               |      | true  | for ever (neither                                         | with -Dsun.net.inetaddr.ttl=1
-               | 60   | false | for up to 60 s (sun.net.inetaddr.ttl is 60)               | with -Dsun.net.inetaddr.ttl=1
-            1s | 0x20 | true  | for up to 32 s (sun.net.inetaddr.ttl is 32)               | with -Dsun.net.inetaddr.ttl=1
-               | 1s   | false | for up to 30 s                                            | with -Dsun.net.inetaddr.ttl=1
-            60 | 1    | false | (the security property networkaddress.cache.ttl is 60)    | that security property to 1
-            -1 | 1    | false | for ever (the security property networkaddress.cache.ttl  | that security property to 1
+               |      | for up to 30 s (neither sun.net.inetaddr.ttl nor          | with -Dsun.net.inetaddr.ttl=1
+               | 60   | for up to 60 s (sun.net.inetaddr.ttl is 60)               | with -Dsun.net.inetaddr.ttl=1
+            1s | 0x20 | for up to 32 s (sun.net.inetaddr.ttl is 32)               | with -Dsun.net.inetaddr.ttl=1
+               | 1s   | for up to 30 s                                            | with -Dsun.net.inetaddr.ttl=1
+            60 | 1    | (the security property networkaddress.cache.ttl is 60)    | that security property to 1
+            -1 | 1    | for ever (the security property networkaddress.cache.ttl  | that security property to 1
             """)
-    void namesTheSettingInForce(
-            @Nullable String ofSecurity, @Nullable String ofSystem, boolean isManaged, String cause, String remedy) {
-        assertThat(DnsCache.of(ofSecurity, ofSystem, isManaged).warning("db", LAG, engine(Takeover.ROLL_CALL)))
+    void namesTheSettingInForce(@Nullable String ofSecurity, @Nullable String ofSystem, String cause, String remedy) {
+        assertThat(DnsCache.of(ofSecurity, ofSystem).warning("db", LAG, engine(Takeover.ROLL_CALL)))
                 .contains(cause)
                 .endsWith(remedy);
     }
@@ -57,7 +55,7 @@ final class DnsCacheTest {
         "0, 1, ROLL_CALL, false, false"
     })
     void saysWhatWouldHappen(String cache, int lag, Takeover takeover, boolean twoHolders, boolean stalls) {
-        String warning = DnsCache.of(null, cache, false).warning("db", Duration.ofSeconds(lag), engine(takeover));
+        String warning = DnsCache.of(null, cache).warning("db", Duration.ofSeconds(lag), engine(takeover));
 
         assertThat(warning.contains("Two members")).isEqualTo(twoHolders);
         assertThat(warning.contains("within 17000 ms")).isEqualTo(stalls);

@@ -53,6 +53,7 @@ final class FakeWitness implements AutoCloseable {
         Members.patiently().until(() -> commands.get() > before + 10);
     }
 
+    @SuppressWarnings("deprecation") // Jedis 6 lacks the newer overload of Protocol.read.
     private void serve() {
         try (Socket socket = listener.accept()) {
             clients.add(socket);

@@ -76,6 +76,7 @@ final class EntityChangeDetector implements LoadedEntity {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public boolean hasChanged() {
         Object[] written = entry.getLoadedState();
         if (written != null && written != loaded) {
@@ -99,6 +100,7 @@ final class EntityChangeDetector implements LoadedEntity {
     /**
      * Hibernate's own search for dirty properties may query the database, or refuse a reference to an unsaved entity.
      */
+    @SuppressWarnings("ReferenceEquality")
     private BitSet differences(Object[] values) {
         Type[] types = entry.getPersister().getPropertyTypes();
         BitSet differences = new BitSet();

@@ -88,7 +88,7 @@ public final class Counting {
         @Override
         @WithLock("counter #{#name}")
         public String count(String name) {
-            return Thread.currentThread().toString().startsWith("VirtualThread") ? "virtual" : "platform";
+            return Thread.currentThread().isVirtual() ? "virtual" : "platform";
         }
 
         @Override

@@ -86,7 +86,7 @@ final class CallProbe {
             for (int i = 0; i < advisors.length; i++) {
                 if (advisors[i].getAdvice().getClass().getName().startsWith(STARTER + "internal.")) {
                     proxy.addAdvice(i, ofMethod(this::outsideLock));
-                    proxies.get(proxies.size() - 1).addAdvice(ofMethod(this::aroundBody));
+                    proxies.getLast().addAdvice(ofMethod(this::aroundBody));
                     return true;
                 }
             }

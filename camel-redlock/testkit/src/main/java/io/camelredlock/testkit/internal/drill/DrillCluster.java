@@ -123,7 +123,7 @@ public final class DrillCluster implements AutoCloseable {
     }
 
     public DrillMember newest() {
-        return running.get(running.size() - 1);
+        return running.getLast();
     }
 
     public void cutOff(DrillMember member) {

@@ -43,6 +43,7 @@ final class ProxyConnection {
     }
 
     /** Reads from the side whose key was selected. */
+    @SuppressWarnings("ReferenceEquality")
     void read(SelectionKey key, long nowNanos) {
         ProxyFlow flow = key == clientKey ? requests : replies;
         try {

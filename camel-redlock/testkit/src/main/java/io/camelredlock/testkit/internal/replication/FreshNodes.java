@@ -15,6 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.params.SetParams;
 
 /**
  * Marks masters as known to be empty for whatever key prefix and database an engine of this JVM turns out to use. It
@@ -92,7 +93,10 @@ public final class FreshNodes {
             if (keys.database() != 0) {
                 target.select(keys.database());
             }
-            found.forEach(key -> target.setnx(key.replace(usual, KnownEmpty.nodeKeys(keys.prefix())), source.get(key)));
+            found.forEach(key -> target.set(
+                    key.replace(usual, KnownEmpty.nodeKeys(keys.prefix())),
+                    source.get(key),
+                    SetParams.setParams().nx()));
         } catch (JedisException fault) {
             LOG.debug("Node {} stays unmarked for {}, so the first lock on it waits", master, keys, fault);
         }

@@ -44,15 +44,14 @@ public final class SentinelShards extends Shards {
     }
 
     private String newFile() {
-        String group = """
+        return shards().mapToObj(shard ->
+                        """
                 sentinel monitor %1$s 127.0.0.1 %2$s 2
                 sentinel down-after-milliseconds %1$s %3$s
                 sentinel failover-timeout %1$s 3000
                 sentinel auth-user %1$s %4$s
                 sentinel auth-pass %1$s %4$s
-                """;
-        return shards().mapToObj(shard ->
-                        group.formatted(name(shard), mastersInNewFile.get(shard).port(), downAfter.toMillis(), PEER))
+                """.formatted(name(shard), mastersInNewFile.get(shard).port(), downAfter.toMillis(), PEER))
                 .collect(Collectors.joining("", "", String.join("\n", extraLines) + "\n"));
     }
 

@@ -72,7 +72,7 @@ public final class WindowsPort {
             if (word.startsWith("--") || options.isEmpty()) {
                 options.add(new ArrayList<>());
             }
-            options.get(options.size() - 1).add(word);
+            options.getLast().add(word);
         }
         return options;
     }
