@@ -16,10 +16,10 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <camel.version>4.22.3</camel.version>
-    <spring-boot.version>4.1.4</spring-boot.version>
+    <spring-boot.version>4.1.3</spring-boot.version>
     <!-- The parent's own entries win over a BOM, so these repeat what that of Spring Boot names. -->
     <jedis.version>7.4.1</jedis.version>
-    <micrometer.version>1.17.4</micrometer.version>
+    <micrometer.version>1.17.3</micrometer.version>
     <kafka.version>4.2.2</kafka.version>
     <artemis.version>2.53.0</artemis.version>
   </properties>
