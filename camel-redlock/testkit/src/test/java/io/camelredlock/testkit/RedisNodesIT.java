@@ -16,7 +16,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.params.SetParams;
 
 class RedisNodesIT {
 
@@ -122,7 +121,8 @@ class RedisNodesIT {
                 RedisNodes.builder().nodes(1).arguments("--appendonly", "yes", "--appendfsync", "always");
         try (RedisNodes nodes = durable.start()) {
             RedisNode node = nodes.get(0);
-            node.ask(jedis -> jedis.set("lock", "token", SetParams.setParams().px(60_000)));
+            node.ask(jedis -> jedis.set("lock", "token"));
+            node.ask(jedis -> jedis.pexpire("lock", 60_000));
 
             node.kill();
             node.restart();
