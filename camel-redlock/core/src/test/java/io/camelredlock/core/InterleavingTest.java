@@ -86,6 +86,16 @@ class InterleavingTest {
     }
 
     @Test
+    void aRefusalCountsBeforeItsCallerSeesIt() {
+        visit("refusalAndSetback");
+    }
+
+    @Test
+    void anExpiryCountsBeforeItsHolderSeesIt() {
+        visit("expiryAndSetback");
+    }
+
+    @Test
     void aGiverDoesNotReleaseAHandedOverLease() {
         visit("handoverAndRelease");
     }

@@ -61,6 +61,34 @@ final class LeaseScenes {
         };
     }
 
+    static Runnable refusalAndSetback(Interleavings threads) {
+        SteppedEngine engine = new SteppedEngine(threads);
+        Redlock redlock = engine.redlock();
+        engine.hold();
+        List<Long> seen = new ArrayList<>();
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        LeaseRequest request = redlock.request("orders").timeout(Duration.ZERO);
+        threads.begin();
+        threads.give(
+                "job",
+                () -> calls.add(redlock.acquireAsync(request)
+                        .thenRun(() -> seen.add(redlock.threadLocks().setbacks()))));
+        return () -> assertThat(seen).singleElement().isNotEqualTo(0L);
+    }
+
+    static Runnable expiryAndSetback(Interleavings threads) {
+        SteppedEngine engine = new SteppedEngine(threads);
+        HeldLease lease = engine.hold();
+        List<Long> seen = new ArrayList<>();
+        threads.begin();
+        engine.pass(SteppedEngine.TTL);
+        threads.give("job", () -> {
+            assertThat(lease.isValid()).isFalse();
+            seen.add(engine.redlock().threadLocks().setbacks());
+        });
+        return () -> assertThat(seen).singleElement().isNotEqualTo(0L);
+    }
+
     static Runnable extensionAndRelease(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();

@@ -249,8 +249,8 @@ public interface ThreadLocks {
     LeaseRequest asHeir(LeaseRequest request);
 
     /**
-     * Counts the lock calls of this engine that got nothing or were given up, and its lost leases but those of jobs and
-     * leaders.
+     * Grows with each lock call of this engine that gets nothing or is given up, and with each lost lease but those of
+     * jobs and leaders. A thread that has seen such a setback finds it counted, perhaps more than once.
      */
     long setbacks();
 
