@@ -91,6 +91,11 @@ class InterleavingTest {
     }
 
     @Test
+    void aCallThatItsCallerGivesUpCountsAtOnce() {
+        visit("givingUpAndSetback");
+    }
+
+    @Test
     void anExpiryCountsBeforeItsHolderSeesIt() {
         visit("expiryAndSetback");
     }

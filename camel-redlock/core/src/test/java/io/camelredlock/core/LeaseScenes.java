@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 
 /** The races of {@link InterleavingTest}. Each returns the assertions that must hold in every order. */
 final class LeaseScenes {
@@ -65,28 +66,44 @@ final class LeaseScenes {
         SteppedEngine engine = new SteppedEngine(threads);
         Redlock redlock = engine.redlock();
         engine.hold();
-        List<Long> seen = new ArrayList<>();
+        List<Boolean> seen = new ArrayList<>();
         List<CompletableFuture<?>> calls = new ArrayList<>();
         LeaseRequest request = redlock.request("orders").timeout(Duration.ZERO);
         threads.begin();
         threads.give(
                 "job",
                 () -> calls.add(redlock.acquireAsync(request)
-                        .thenRun(() -> seen.add(redlock.threadLocks().setbacks()))));
-        return () -> assertThat(seen).singleElement().isNotEqualTo(0L);
+                        .thenRun(() -> seen.add(redlock.threadLocks().hasSetbackSince(0)))));
+        return () -> assertThat(seen).containsExactly(true);
+    }
+
+    static Runnable givingUpAndSetback(Interleavings threads) {
+        SteppedEngine engine = new SteppedEngine(threads);
+        Redlock redlock = engine.redlock();
+        engine.hold();
+        List<Boolean> seen = new ArrayList<>();
+        List<CompletableFuture<?>> calls = new ArrayList<>();
+        LeaseRequest request = redlock.request("orders").timeout(SteppedEngine.TTL);
+        threads.begin();
+        threads.give("job", () -> {
+            CompletableFuture<?> call = redlock.acquireAsync(request);
+            calls.add(call.whenComplete((_, _) -> seen.add(redlock.threadLocks().hasSetbackSince(0))));
+            call.completeExceptionally(new TimeoutException()); // as orTimeout does
+        });
+        return () -> assertThat(seen).containsExactly(true);
     }
 
     static Runnable expiryAndSetback(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         HeldLease lease = engine.hold();
-        List<Long> seen = new ArrayList<>();
+        List<Boolean> seen = new ArrayList<>();
         threads.begin();
         engine.pass(SteppedEngine.TTL);
         threads.give("job", () -> {
             assertThat(lease.isValid()).isFalse();
-            seen.add(engine.redlock().threadLocks().setbacks());
+            seen.add(engine.redlock().threadLocks().hasSetbackSince(0));
         });
-        return () -> assertThat(seen).singleElement().isNotEqualTo(0L);
+        return () -> assertThat(seen).containsExactly(true);
     }
 
     static Runnable extensionAndRelease(Interleavings threads) {

@@ -250,9 +250,15 @@ public interface ThreadLocks {
 
     /**
      * Grows with each lock call of this engine that gets nothing or is given up, and with each lost lease but those of
-     * jobs and leaders. A thread that has seen such a setback finds it counted, perhaps more than once.
+     * jobs and leaders.
      */
     long setbacks();
+
+    /**
+     * Whether there was a setback since {@link #setbacks} returned this count. A thread that has seen one gets true,
+     * even if the engine has not counted it yet. The call looks at all leases and lock calls of the engine.
+     */
+    boolean hasSetbackSince(long count);
 
     /** Adds a call to the {@link #setbacks} that has failed outside an acquisition. */
     void countSetback();

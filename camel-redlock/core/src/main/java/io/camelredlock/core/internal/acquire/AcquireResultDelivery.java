@@ -3,7 +3,6 @@ package io.camelredlock.core.internal.acquire;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
-import io.camelredlock.core.internal.concurrent.FailureGuard;
 import io.camelredlock.core.internal.listener.UserCallbacks;
 import io.camelredlock.core.spi.Waiting;
 import java.time.Duration;
@@ -66,11 +65,7 @@ public record AcquireResultDelivery(AcquisitionStarter registry, UserCallbacks c
                 acquisition.result().thenApply(lease -> explained(lease, acquisition, refusedBy));
         CompletableFuture<Optional<Lease>> delivered =
                 callbacks.deliver(result, on, lease -> lease.ifPresent(Lease::releaseAsync));
-        FailureGuard.whenDone(delivered, (lease, failure) -> {
-            if (!result.isDone()) { // cancelled, or timed out by its owner
-                acquisition.abort();
-            }
-        });
+        acquisition.abortIfAbandoned(delivered);
         return delivered;
     }
 }
