@@ -138,7 +138,7 @@ record Application(Platform platform, Row row, Map<String, String> properties, I
             ProducerTemplate template = camel.createProducerTemplate();
             route.process(change -> {
                 Runnable work = () -> template.send("direct:work", change);
-                CompletableFuture.runAsync(work).join(); // ignores the interrupt
+                CompletableFuture.runAsync(work, Thread::startVirtualThread).join(); // ignores the interrupt
             });
             route = routes.from("direct:work");
         } else if (row.callsWork()) {

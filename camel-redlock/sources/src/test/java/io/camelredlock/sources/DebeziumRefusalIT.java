@@ -234,7 +234,7 @@ final class DebeziumRefusalIT {
                     .routeId("changes")
                     .routePolicy(new RefusalWatch())
                     .process(change -> CompletableFuture.runAsync(
-                                    () -> template.send("direct:work", change), work -> new Thread(work).start())
+                                    () -> template.send("direct:work", change), Thread::startVirtualThread)
                             .join());
             r.from("direct:work").process(this::store);
         }));
