@@ -22,6 +22,8 @@
     <micrometer.version>1.17.3</micrometer.version>
     <kafka.version>4.2.2</kafka.version>
     <artemis.version>2.53.0</artemis.version>
+    <!-- When this broker restarts, it frees buffers by a call that Netty 4.2 refuses on Java 25 without the second option. -->
+    <argLine>-XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow</argLine>
   </properties>
 
   <dependencyManagement>
