@@ -81,16 +81,15 @@ final class LeaseScenes {
         SteppedEngine engine = new SteppedEngine(threads);
         Redlock redlock = engine.redlock();
         engine.hold();
-        List<Boolean> seen = new ArrayList<>();
-        List<CompletableFuture<?>> calls = new ArrayList<>();
+        List<CompletableFuture<Boolean>> seen = new ArrayList<>();
         LeaseRequest request = redlock.request("orders").timeout(SteppedEngine.TTL);
         threads.begin();
         threads.give("job", () -> {
             CompletableFuture<?> call = redlock.acquireAsync(request);
-            calls.add(call.whenComplete((_, _) -> seen.add(redlock.threadLocks().hasSetbackSince(0))));
+            seen.add(call.handle((_, _) -> redlock.threadLocks().hasSetbackSince(0)));
             call.completeExceptionally(new TimeoutException()); // as orTimeout does
         });
-        return () -> assertThat(seen).containsExactly(true);
+        return () -> assertThat(seen).map(CompletableFuture::resultNow).containsExactly(true);
     }
 
     static Runnable expiryAndSetback(Interleavings threads) {
