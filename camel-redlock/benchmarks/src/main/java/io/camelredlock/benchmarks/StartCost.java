@@ -51,16 +51,20 @@ record StartCost(String runtime, int routes, Shape shape) {
         return List.of(System.getProperty(name, byDefault).split(",", -1));
     }
 
-    /** The clients take turns, so that other work on the machine slows all of them alike. */
+    /**
+     * The clients take turns, so that other work on the machine slows all of them alike. The releases also change
+     * places, so that each starts after plain Camel about as often as the other.
+     */
     private void compare(Scale scale, Report report) throws IOException, InterruptedException {
         int count = Integer.getInteger("samples", scale.pick(1, routes < 1000 ? 5 : 3));
         String plainClassPath = ApplicationLibraries.classPath(runtime, false);
         String ourClassPath = ApplicationLibraries.classPath(runtime, true);
         List<Sample> plain = new ArrayList<>();
         Map<String, List<Sample>> ours = new LinkedHashMap<>();
+        List<String> releases = ClientProcess.enginesAnd();
         for (int i = 0; i < count; i++) {
             plain.add(sample(PLAIN_CAMEL, plainClassPath));
-            for (String name : ClientProcess.enginesAnd()) {
+            for (String name : i % 2 == 0 ? releases : releases.reversed()) {
                 ours.computeIfAbsent(name, any -> new ArrayList<>()).add(sample(name, ourClassPath));
             }
         }
