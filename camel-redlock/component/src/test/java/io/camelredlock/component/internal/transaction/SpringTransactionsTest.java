@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.transaction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.internal.options.CapturedLog;
+import jakarta.persistence.EntityManager;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -39,7 +40,7 @@ final class SpringTransactionsTest {
     void jpaHasItTooAlsoInASubclass() {
         class Session extends EntityManagerHolder {
             Session(boolean isActive) {
-                super(null);
+                super((EntityManager) null);
                 setTransactionActive(isActive);
             }
         }
