@@ -3,6 +3,7 @@ package io.camelredlock.component;
 
 import io.camelredlock.component.internal.monitor.NamespaceReport;
 import java.util.EventObject;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.camel.CamelContext;
@@ -46,7 +47,7 @@ public final class RedlockClusterEvent extends EventObject implements CamelEvent
 
     RedlockClusterEvent(CamelClusterService source, Kind kind, @Nullable NamespaceReport about, String detail) {
         super(source);
-        this.context = source.getCamelContext();
+        this.context = Objects.requireNonNull(source.getCamelContext());
         this.kind = kind;
         this.namespace = about == null ? "" : about.namespace();
         this.leader = about == null ? "" : about.leader();

@@ -4,6 +4,7 @@ package io.camelredlock.component;
 import io.camelredlock.component.internal.lock.LockNameOption;
 import io.camelredlock.component.internal.outline.StepUris;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.spi.annotations.SendDynamic;
@@ -23,7 +24,7 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
 
     private volatile @Nullable Written written;
 
-    /** Skips loading the option names: this class does not need them, and Camel 4.14 cannot find them in this jar. */
+    /** Skips loading the option names: this class does not need them. */
     @Override
     protected void doInit() {}
 
@@ -42,7 +43,7 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
                     "cannot separate the key from the options in " + uri + ", evaluated from " + originalUri);
         }
         String key = uri.substring(begin, uri.length() - options.length());
-        return new DynamicAwareEntry(uri, originalUri, Map.of("key", key, "options", options), null);
+        return new DynamicAwareEntry(uri, originalUri, Map.of("key", key, "options", options), Map.of());
     }
 
     @Override
@@ -85,10 +86,10 @@ public class RedlockSendDynamicAware extends SendDynamicAwareSupport {
 
         String options(Exchange exchange) {
             return dynamic
-                    ? exchange.getContext()
+                    ? Objects.requireNonNull(exchange.getContext()
                             .resolveLanguage("simple")
                             .createExpression(options)
-                            .evaluate(exchange, String.class)
+                            .evaluate(exchange, String.class))
                     : options;
         }
     }

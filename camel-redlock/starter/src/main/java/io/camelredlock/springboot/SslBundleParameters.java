@@ -30,13 +30,15 @@ final class SslBundleParameters extends SSLContextParameters {
         });
         String[] protocols = bundle.getOptions().getEnabledProtocols();
         if (protocols != null) {
-            setSecureSocketProtocols(new SecureSocketProtocolsParameters());
-            getSecureSocketProtocols().setSecureSocketProtocol(List.of(protocols));
+            var enabled = new SecureSocketProtocolsParameters();
+            enabled.setSecureSocketProtocol(List.of(protocols));
+            setSecureSocketProtocols(enabled);
         }
         String[] ciphers = bundle.getOptions().getCiphers();
         if (ciphers != null) {
-            setCipherSuites(new CipherSuitesParameters());
-            getCipherSuites().setCipherSuite(List.of(ciphers));
+            var enabled = new CipherSuitesParameters();
+            enabled.setCipherSuite(List.of(ciphers));
+            setCipherSuites(enabled);
         }
     }
 }

@@ -6,6 +6,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
@@ -152,7 +153,8 @@ final class FixedPathsTest {
             assertThat(operations(spring))
                     .filteredOn(operation ->
                             operation.getRequestPredicate().getPath().equals("redlock/{operation}"))
-                    .map(operation -> ((WebEndpointResponse<?>) operation.invoke(request)).getStatus())
+                    .map(operation -> Objects.requireNonNull(((WebEndpointResponse<?>) operation.invoke(request)))
+                            .getStatus())
                     .containsExactly(400, 400);
         });
     }
@@ -188,7 +190,8 @@ final class FixedPathsTest {
         @GetMapping("/redlock/locks")
         String locks(@RequestParam Map<String, Object> query) {
             Object reply = operation.invoke(new InvocationContext(SecurityContext.NONE, query));
-            return String.valueOf(((WebEndpointResponse<?>) reply).getBody());
+            return String.valueOf(
+                    Objects.requireNonNull(((WebEndpointResponse<?>) reply)).getBody());
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.Objects;
 import org.apache.activemq.artemis.jms.client.ActiveMQJMSConnectionFactory;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
@@ -51,11 +52,13 @@ class PartnerImport {
             @Override
             public void configure() {
                 from("master:folder:file:{{sys:work}}/inbox")
-                        .process(exchange ->
-                                callPartner("folder", exchange.getMessage().getHeader(Exchange.FILE_NAME)));
+                        .process(exchange -> callPartner(
+                                "folder",
+                                Objects.requireNonNull(exchange.getMessage().getHeader(Exchange.FILE_NAME))));
                 from("master:queue:jms:orders")
-                        .process(exchange ->
-                                callPartner("queue", exchange.getMessage().getBody()));
+                        .process(exchange -> callPartner(
+                                "queue",
+                                Objects.requireNonNull(exchange.getMessage().getBody())));
             }
         };
     }

@@ -7,6 +7,7 @@ import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.testkit.RedisNodes;
+import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
@@ -41,7 +42,7 @@ class PolicyMdcIT {
             for (int order = 0; order < 10; order++) {
                 Exchange exchange = new DefaultExchange(camel);
                 exchange.getMessage().setBody(order);
-                camel.getRoute("in").getProcessor().process(exchange);
+                Objects.requireNonNull(camel.getRoute("in")).getProcessor().process(exchange);
                 assertThat(exchange.getMessage().getBody()).isEqualTo("logged " + order);
             }
         } finally {

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,7 +103,7 @@ final class PropertyCheckTest {
     void aSourceThatCannotDecryptAnUnusedSecretDoesNotStopTheStart() {
         MapPropertySource encrypted = new MapPropertySource("encrypted", Map.of("unused.secret", "ENC(x)")) {
             @Override
-            public Object getProperty(String name) {
+            public @Nullable Object getProperty(String name) {
                 if (containsProperty(name)) {
                     throw new IllegalStateException("wrong key");
                 }

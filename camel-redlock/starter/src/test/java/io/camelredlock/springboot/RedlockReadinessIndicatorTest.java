@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
+import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheckRegistry;
@@ -30,7 +31,7 @@ final class RedlockReadinessIndicatorTest {
             ApplicationAvailability availability = new ApplicationAvailabilityBean();
             assertThat(new RedlockReadinessIndicator(availability, context).getState(availability))
                     .isEqualTo(ReadinessState.REFUSING_TRAFFIC);
-            HealthCheck.Result result = HealthCheckRegistry.get(context)
+            HealthCheck.Result result = Objects.requireNonNull(HealthCheckRegistry.get(context))
                     .getCheck("redlock")
                     .orElseThrow()
                     .callReadiness();

@@ -7,6 +7,7 @@ import static org.assertj.core.util.Throwables.getStackTrace;
 import io.camelredlock.component.RedlockClusterService;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,7 +142,7 @@ final class SpringDataRedisTest {
                     RedlockClusterService service = context.getBean(RedlockClusterService.class);
                     assertThat(service.getNodes()).isEqualTo("rediss://r1:6379");
                     assertThat(Objects.requireNonNull(service.getSslContextParameters())
-                                    .createSSLContext(null)
+                                    .createSSLContext(new DefaultCamelContext())
                                     .createSSLEngine()
                                     .getEnabledProtocols())
                             .containsExactly("TLSv1.3");

@@ -8,6 +8,7 @@ import io.camelredlock.component.RedlockClusterServiceConfigurer;
 import io.camelredlock.component.RedlockComponentConfigurer;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spring.boot.CamelAutoConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +52,11 @@ final class SpringOptionsTest {
                 ? new RedlockClusterServiceConfigurer()
                         .getOptionValue(beans.getBean(RedlockClusterService.class), option, false)
                 : new RedlockComponentConfigurer()
-                        .getOptionValue(beans.getBean(CamelContext.class).getComponent("redlock"), option, false);
+                        .getOptionValue(
+                                Objects.requireNonNull(
+                                        beans.getBean(CamelContext.class).getComponent("redlock")),
+                                option,
+                                false);
     }
 
     @ParameterizedTest

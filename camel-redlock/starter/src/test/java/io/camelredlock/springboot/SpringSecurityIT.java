@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.camel.CamelContext;
@@ -192,7 +193,8 @@ final class SpringSecurityIT {
 
         private String send(String lock) throws Exception {
             try (ProducerTemplate template = camel.createProducerTemplate()) {
-                return template.requestBodyAndHeader("direct:order", "", "lock", lock, String.class);
+                return Objects.requireNonNull(
+                        template.requestBodyAndHeader("direct:order", "", "lock", lock, String.class));
             }
         }
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -131,7 +132,8 @@ final class SurvivingFailOversIT {
             RedlockClusterService service = first.hasService(RedlockClusterService.class);
             deployment.awaitTicksFrom(1);
             deployment.failOver();
-            assertThat(service.redlock().takeoverDelay()).isPresent();
+            assertThat(Objects.requireNonNull(service).redlock().takeoverDelay())
+                    .isPresent();
 
             deployment.join("b");
 
@@ -226,8 +228,10 @@ final class SurvivingFailOversIT {
                                 .process(exchange -> ticksOf(namespace)
                                         .add(new Tick(
                                                 member,
-                                                exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class),
-                                                exchange.getProperty(Exchange.TIMER_COUNTER, Long.class))));
+                                                Objects.requireNonNull(exchange.getProperty(
+                                                        RedlockConstants.FENCING_TOKEN, Long.class)),
+                                                Objects.requireNonNull(
+                                                        exchange.getProperty(Exchange.TIMER_COUNTER, Long.class)))));
                     }
                 }
             };

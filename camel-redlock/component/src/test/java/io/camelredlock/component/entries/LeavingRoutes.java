@@ -195,7 +195,7 @@ record LeavingRoutes(RouteBuilder r, ProducerTemplate template, ExecutorService 
         return route.circuitBreaker()
                 .resilience4jConfiguration()
                 .timeoutEnabled(true)
-                .timeoutDuration((int) timeout)
+                .timeoutDuration(Long.toString(timeout))
                 .timeoutExecutorService(EntryRefereeIT.THREADS)
                 .slidingWindowSize(10_000)
                 .minimumNumberOfCalls(10_000)

@@ -53,7 +53,10 @@ final class JmsCaller extends RouteCaller {
             }
         };
         manager = new JmsTransactionManager(connection);
-        observations.observationConfig().observationHandler(new DefaultMeterObservationHandler(run.witness.registry()));
+        observations
+                .observationConfig()
+                .observationHandler(DefaultMeterObservationHandler.builder(run.witness.registry())
+                        .build());
     }
 
     /** A commit fails as it does after a fail-over of the broker. */

@@ -183,6 +183,7 @@ final class TwinsIT {
                 Objects.requireNonNull(callers.get(played.caller())));
     }
 
+    @SuppressWarnings("deprecation") // Applications still log their MDC in this way.
     private record NewContext(
             DefaultCamelContext context, @Nullable RedisNodes nodes, boolean logsMdc) implements Member {
 

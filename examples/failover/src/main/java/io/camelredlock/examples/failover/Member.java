@@ -4,6 +4,7 @@ package io.camelredlock.examples.failover;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConstants;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.apache.camel.Processor;
 import org.apache.camel.main.Main;
 
@@ -33,7 +34,7 @@ final class Member {
         Probe probe = new Probe(cluster, ShortLeases.STEP_DOWN_MARGIN);
         Ledger ledger = new Ledger(Path.of(arguments[2]), safe);
         Processor append = exchange -> {
-            long token = exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class);
+            long token = Objects.requireNonNull(exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class));
             probe.stallIfAsked();
             ledger.append(name, token);
         };

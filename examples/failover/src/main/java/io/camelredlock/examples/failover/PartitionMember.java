@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockLeadershipPolicy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
@@ -45,7 +46,8 @@ final class PartitionMember extends RouteBuilder {
     private void append(Exchange exchange) throws IOException {
         Path file = ledgers.resolve(exchange.getMessage().getHeader("partition", String.class));
         try (Ledger ledger = new Ledger(file, true)) {
-            ledger.append(name, exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class));
+            ledger.append(
+                    name, Objects.requireNonNull(exchange.getProperty(RedlockConstants.FENCING_TOKEN, Long.class)));
         }
     }
 }

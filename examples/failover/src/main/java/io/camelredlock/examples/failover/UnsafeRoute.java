@@ -4,6 +4,7 @@ package io.camelredlock.examples.failover;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.RedlockConstants;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
@@ -19,8 +20,7 @@ final class UnsafeRoute extends RouteBuilder {
 
     @Override
     public void configure() throws Exception {
-        RedlockClusterView view = getContext()
-                .hasService(RedlockClusterService.class)
+        RedlockClusterView view = Objects.requireNonNull(getContext().hasService(RedlockClusterService.class))
                 .getView("orders")
                 .unwrap(RedlockClusterView.class);
         AtomicLong lastToken = new AtomicLong();

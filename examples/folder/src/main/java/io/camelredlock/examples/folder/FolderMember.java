@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.main.Main;
+import org.apache.camel.support.ExchangeHelper;
 
 /** One of the JVMs that empty the folder. This is all that an application needs. */
 final class FolderMember extends RouteBuilder {
@@ -44,7 +45,7 @@ final class FolderMember extends RouteBuilder {
     }
 
     private void work(Exchange exchange) throws Exception {
-        String file = exchange.getMessage().getHeader(Exchange.FILE_NAME, String.class);
+        String file = ExchangeHelper.getMandatoryHeader(exchange, Exchange.FILE_NAME, String.class);
         ledger.append(name, FileLedger.STARTED, file);
         Thread.sleep(500); // stands for the real work
         ledger.append(name, FileLedger.FINISHED, file);

@@ -4,6 +4,7 @@ package io.camelredlock.examples.workflow;
 import io.camelredlock.component.RedlockConstants;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
+import org.apache.camel.support.ExchangeHelper;
 
 /**
  * Writes one step to the database, with the fencing token of the exchange's lock. Unless that lock was adopted, it
@@ -28,12 +29,13 @@ final class WriteStep implements Processor {
     @Override
     public void process(Exchange exchange) throws Exception {
         Entry entry = new Entry(
-                exchange.getMessage().getHeader(ORDER, String.class),
-                exchange.getMessage().getHeader(RUN, String.class),
+                ExchangeHelper.getMandatoryHeader(exchange, ORDER, String.class),
+                ExchangeHelper.getMandatoryHeader(exchange, RUN, String.class),
                 step,
-                exchange.getMessage().getHeader(RedlockConstants.FENCING_TOKEN, Long.class),
+                ExchangeHelper.getMandatoryHeader(exchange, RedlockConstants.FENCING_TOKEN, Long.class),
                 ProcessHandle.current().pid() + " " + Thread.currentThread().getName());
-        boolean isAdopted = exchange.getMessage().getHeader(RedlockConstants.ADOPTED, false, Boolean.class);
+        boolean isAdopted =
+                Boolean.TRUE.equals(exchange.getMessage().getHeader(RedlockConstants.ADOPTED, Boolean.class));
         Progress progress = isAdopted ? Progress.DUE : Progress.of(entry, orders.history());
         if (progress != Progress.DUE) {
             System.out.println("SKIPPED " + entry + ": " + progress);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
+import io.camelredlock.component.internal.camel.Contexts;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.CoalescingTask;
@@ -110,7 +111,7 @@ public final class PartitionRoutes extends LifecycleStrategySupport {
     }
 
     private static Model modelOf(CamelContext context) {
-        return context.getCamelContextExtension().getContextPlugin(Model.class);
+        return Contexts.modelOf(context);
     }
 
     @Override

@@ -35,7 +35,7 @@ public final class ErrorHandlerDetection {
      */
     public static void failWithoutRedelivery(Exchange exchange, Exception failure) {
         exchange.setException(failure);
-        if (!exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, false, boolean.class)) {
+        if (!Boolean.TRUE.equals(exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, Boolean.class))) {
             exchange.setRollbackOnly(true);
         }
     }

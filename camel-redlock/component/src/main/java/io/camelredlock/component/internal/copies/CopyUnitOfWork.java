@@ -66,7 +66,7 @@ public final class CopyUnitOfWork implements InvocationHandler {
         this.copy = copy;
         this.receiver = receiver;
         this.endsWithRoute = endsWithRoute;
-        this.shared = copy.getUnitOfWork();
+        this.shared = Objects.requireNonNull(copy.getUnitOfWork());
     }
 
     /** Returns a stand-in that keeps no completions, and only lets several threads send to queues at once. */

@@ -109,7 +109,10 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
 
     private static String read(String header, Message message) {
         Object carried = header.isEmpty() ? message.getBody() : message.getHeader(header);
-        String text = message.getExchange().getContext().getTypeConverter().convertTo(String.class, carried);
+        String text = Objects.requireNonNull(message.getExchange())
+                .getContext()
+                .getTypeConverter()
+                .convertTo(String.class, carried);
         if (text == null || text.isBlank()) {
             String place = header.isEmpty() ? "the body" : "header " + header;
             throw new HandoverRefusedException(Reason.MISSING, "there is no hand-over string in " + place, null);

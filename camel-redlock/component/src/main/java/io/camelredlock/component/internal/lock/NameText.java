@@ -7,6 +7,7 @@ import java.io.Reader;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import org.apache.camel.Exchange;
 import org.apache.camel.Expression;
 import org.apache.camel.Message;
@@ -33,7 +34,7 @@ final class NameText {
         if (!readsBody || !isStream(exchange.getMessage().getBody())) {
             return expression.evaluate(exchange, Object.class);
         }
-        Object spare = spareOf(exchange.getMessage().getBody(), exchange);
+        Object spare = spareOf(Objects.requireNonNull(exchange.getMessage().getBody()), exchange);
         Object kept = exchange.getMessage().getBody();
         exchange.getMessage().setBody(spare);
         try {
@@ -119,6 +120,6 @@ final class NameText {
     }
 
     private static <T> T convert(Object value, Class<T> type, Exchange exchange) {
-        return exchange.getContext().getTypeConverter().convertTo(type, exchange, value);
+        return Objects.requireNonNull(exchange.getContext().getTypeConverter().convertTo(type, exchange, value));
     }
 }

@@ -9,6 +9,7 @@ import io.camelredlock.jedis.JedisOptionsBuilder;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -50,7 +51,7 @@ public record EngineOptions(
                     .credentialsProvider(null)
                     .hostnameVerifier(null)
                     .addressLag(Duration.ZERO);
-            EmbeddedRedis redis = new EmbeddedRedis(owner.getCamelContext(), connection);
+            EmbeddedRedis redis = new EmbeddedRedis(Objects.requireNonNull(owner.getCamelContext()), connection);
             return new EngineOptions(connection.build(), rules(settings), Optional.of(redis), presetNote, startupLimit);
         }
         connection.sslSocketFactory(socketFactory(settings, owner));
@@ -69,7 +70,8 @@ public record EngineOptions(
         SSLContextParameters tls = own != null ? own : owner.retrieveGlobalSslContextParameters();
         try {
             if (tls != null) {
-                return tls.createSSLContext(owner.getCamelContext()).getSocketFactory();
+                return tls.createSSLContext(Objects.requireNonNull(owner.getCamelContext()))
+                        .getSocketFactory();
             }
             return owner.isUseGlobalSslContextParameters()
                     ? SSLContext.getDefault().getSocketFactory()

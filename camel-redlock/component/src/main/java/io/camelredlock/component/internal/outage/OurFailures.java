@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.outage;
 import io.camelredlock.component.HandoverRefusedException;
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.LockNotAcquiredException;
+import io.camelredlock.component.internal.camel.Contexts;
 import io.camelredlock.component.internal.camel.RouteStopState;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LockTakenException;
@@ -75,7 +76,7 @@ public final class OurFailures {
                 && exchange.getException(InterruptedException.class) == null) {
             return false;
         }
-        Route route = exchange.getContext().getRoute(exchange.getFromRouteId());
+        Route route = Contexts.fromRouteOf(exchange);
         // A forced stop removes the route before its exchanges end.
         return route == null || RouteStopState.isDue(route) || RouteStopState.rejectsSteps(route);
     }

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.outline;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.camel.Channel;
 import org.apache.camel.Navigate;
@@ -55,7 +56,7 @@ public final class RouteChannels {
         if (step instanceof Navigate<?> block
                 && block.hasNext()
                 && leftOut.stream().noneMatch(type -> type.isInstance(step))) {
-            block.next().forEach(inner -> collect(inner, leftOut, found));
+            Objects.requireNonNull(block.next()).forEach(inner -> collect(inner, leftOut, found));
         }
     }
 }

@@ -60,11 +60,11 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     private record Listing(FolderOptions folder, Exchange unrouted) {
 
         String header(String name) {
-            return unrouted.getMessage().getHeader(name, "", String.class);
+            return Objects.requireNonNull(unrouted.getMessage().getHeader(name, "", String.class));
         }
 
         long number(String header) {
-            return unrouted.getMessage().getHeader(header, 0L, Long.class);
+            return Objects.requireNonNull(unrouted.getMessage().getHeader(header, 0L, Long.class));
         }
 
         /**
@@ -72,7 +72,8 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
          * no route can clear it.
          */
         GenericFile<?> file() {
-            return (GenericFile<?>) unrouted.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE);
+            return (GenericFile<?>)
+                    Objects.requireNonNull(unrouted.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE));
         }
 
         /**
@@ -120,7 +121,8 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
      * the worker wants to take that.
      */
     static Optional<TakenKey> take(String key, Exchange owner, RepositoryParts repository) throws InterruptedException {
-        FolderOptions folder = FolderOptions.of(owner.getFromEndpoint()).orElseThrow();
+        FolderOptions folder = FolderOptions.of(Objects.requireNonNull(owner.getFromEndpoint()))
+                .orElseThrow();
         Once once = repository.once();
         if (folder.get("idempotentKey") == null) { // the key is the path
             return once.tryBegin(key)

@@ -306,6 +306,7 @@ final class QuartzSchedule {
             }
             Timing before = timing;
             if (ask(scheduler, now, true) instanceof OperableTrigger trigger
+                    && exchange.getFromEndpoint() != null
                     && EndpointInspector.isOf(exchange.getFromEndpoint(), "quartz")) {
                 imitate(scheduler, trigger, exchange, tick);
             }

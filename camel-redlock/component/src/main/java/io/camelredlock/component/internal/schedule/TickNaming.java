@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.monitor.SafeText;
 import io.camelredlock.core.recipes.Schedule;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.camel.Exchange;
 import org.apache.camel.Message;
@@ -103,7 +104,10 @@ final class TickNaming {
         Object header = message.getHeader(HEADER);
         Long time = header instanceof Instant instant
                 ? Long.valueOf(instant.toEpochMilli())
-                : message.getExchange().getContext().getTypeConverter().tryConvertTo(Long.class, header);
+                : Objects.requireNonNull(message.getExchange())
+                        .getContext()
+                        .getTypeConverter()
+                        .tryConvertTo(Long.class, header);
         if (time == null || time < 0) {
             throw new IllegalArgumentException(SafeText.line("oncePerTick cannot tell the tick of '" + name
                     + "': the header " + HEADER + (header == null ? " is missing" : " is no time, but " + header)

@@ -259,7 +259,7 @@ final class EngineOptionsTest {
         PropertyConfigurer configurer = PluginHelper.getConfigurerResolver(context)
                 .resolvePropertyConfigurer(RedlockClusterService.class.getName(), context);
 
-        configurer.configure(context, service, "ttl", text, true);
+        Objects.requireNonNull(configurer).configure(context, service, "ttl", text, true);
         configurer.configure(context, service, "stepDownMargin", text, true);
 
         assertThat(service.getTtl()).isEqualTo(millis);

@@ -7,6 +7,7 @@ import io.camelredlock.component.RedlockClusterService;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.apache.camel.main.Main;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +42,7 @@ final class KubernetesVariablesIT {
             main.addInitialProperty("camel.component.redlock.key-prefix", "redlock:");
             main.start();
             RedlockClusterService service = main.getCamelContext().hasService(RedlockClusterService.class);
-            System.out.println("started with " + service.getTtl());
+            System.out.println("started with " + Objects.requireNonNull(service).getTtl());
             main.stop();
         }
     }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanServer;
@@ -161,8 +162,10 @@ final class UrlInNodesIT {
     private String shown(Redlock redlock) throws Exception {
         DevConsole console = PluginHelper.getDevConsoleResolver(context).resolveDevConsole("redlock");
         List<Object> shown = new ArrayList<>(List.of(service, service.getConfiguration(), redlock.nodes()));
-        shown.addAll(List.of(console.call(DevConsole.MediaType.TEXT), console.call(DevConsole.MediaType.JSON)));
-        HealthCheckRegistry.get(context).stream()
+        shown.addAll(List.of(
+                Objects.requireNonNull(console).call(DevConsole.MediaType.TEXT),
+                console.call(DevConsole.MediaType.JSON)));
+        Objects.requireNonNull(HealthCheckRegistry.get(context)).stream()
                 .map(check -> check.call(Map.of()))
                 .forEach(result -> shown.addAll(List.of(result.getMessage(), result.getDetails())));
         assertThat(meters.getMeters()).isNotEmpty().allSatisfy(meter -> shown.add(meter.getId()));
@@ -175,8 +178,8 @@ final class UrlInNodesIT {
         MBeanServer server =
                 context.getManagementStrategy().getManagementAgent().getMBeanServer();
         List<Object> values = new ArrayList<>();
-        for (ObjectName name :
-                server.queryNames(new ObjectName("*:context=" + context.getManagementName() + ",*"), null)) {
+        for (ObjectName name : Objects.requireNonNull(server)
+                .queryNames(new ObjectName("*:context=" + context.getManagementName() + ",*"), null)) {
             String[] attributes = Stream.of(server.getMBeanInfo(name).getAttributes())
                     .map(MBeanAttributeInfo::getName)
                     .toArray(String[]::new);

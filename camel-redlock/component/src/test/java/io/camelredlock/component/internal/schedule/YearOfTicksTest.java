@@ -14,6 +14,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TimeZone;
 import java.util.function.UnaryOperator;
@@ -54,8 +55,8 @@ final class YearOfTicksTest {
                     fired -> ofQuartz.latest(fired).orElseThrow());
 
             var spring = org.springframework.scheduling.support.CronExpression.parse(cron);
-            UnaryOperator<Instant> next =
-                    after -> spring.next(after.atZone(ZoneId.of(zone))).toInstant();
+            UnaryOperator<Instant> next = after -> Objects.requireNonNull(spring.next(after.atZone(ZoneId.of(zone))))
+                    .toInstant();
             Schedule ofSpring = Schedule.of(next);
             // Spring computes the next firing from the end of the job, and names 01:00 twice on Lord Howe Island.
             runYear(

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.stream.Stream;
 import javax.net.ssl.HostnameVerifier;
@@ -57,7 +58,7 @@ final class PropertiesAndEnvironmentTest {
     }
 
     private static RedlockClusterService serviceOf(CamelContext context) {
-        return context.hasService(RedlockClusterService.class);
+        return Objects.requireNonNull(context.hasService(RedlockClusterService.class));
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.camelredlock.core.Lease;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -93,13 +94,15 @@ class WrappedStepsIT extends OneLockContext {
 
         assertThat(locks.context.getRoutes()).hasSize(13).allSatisfy(route -> {
             String wrapper = route.getEndpoint().getEndpointUri().replaceAll("direct://|-.*", "");
-            assertThat(typesIn(route.navigate())).contains(wrapper);
+            assertThat(typesIn(Objects.requireNonNull(route.navigate()))).contains(wrapper);
         });
     }
 
     private static Stream<String> typesIn(Object step) {
         List<?> inner = step instanceof Navigate<?> outer && outer.hasNext() ? outer.next() : List.of();
-        Stream<?> next = step instanceof Channel channel ? Stream.of(channel.getOutput()) : inner.stream();
+        Stream<?> next = step instanceof Channel channel
+                ? Stream.of(channel.getOutput())
+                : Objects.requireNonNull(inner).stream();
         return Stream.concat(Stream.of(step.getClass().getSimpleName()), next.flatMap(WrappedStepsIT::typesIn));
     }
 

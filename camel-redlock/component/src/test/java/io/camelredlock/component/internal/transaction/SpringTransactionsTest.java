@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.internal.options.CapturedLog;
 import jakarta.persistence.EntityManager;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -30,7 +31,7 @@ final class SpringTransactionsTest {
         Object ended = new TransactionTemplate(new DataSourceTransactionManager(database)).execute(transaction -> {
             Object connection = TransactionSynchronizationManager.getResource(database);
             assertThat(connection).matches(SpringTransactions::hasLocalTransaction);
-            return connection;
+            return Objects.requireNonNull(connection);
         });
 
         assertThat(ended).matches(connection -> !SpringTransactions.hasLocalTransaction(connection));

@@ -4,6 +4,7 @@ package io.camelredlock.springboot.internal.engine;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -44,7 +45,7 @@ public final class EngineDependentBeans {
     public void addTo(CamelContext camel) {
         ExtendedCamelContext extension = camel.getCamelContextExtension();
         ManagementStrategy management = camel.getManagementStrategy();
-        Model model = extension.getContextPlugin(Model.class);
+        Model model = Objects.requireNonNull(extension.getContextPlugin(Model.class));
         addMissing(EventNotifier.class, management.getEventNotifiers(), management::addEventNotifier);
         addMissing(RoutePolicyFactory.class, camel.getRoutePolicyFactories(), camel::addRoutePolicyFactory);
         addMissing(InterceptStrategy.class, extension.getInterceptStrategies(), extension::addInterceptStrategy);
