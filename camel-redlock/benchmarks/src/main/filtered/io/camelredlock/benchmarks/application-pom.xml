@@ -12,7 +12,7 @@
     <dependency>
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-master</artifactId>
-      <version>${camel.version}</version>
+      <version>${camel.elsewhere}</version>
     </dependency>
   </dependencies>
 
