@@ -1,99 +1,114 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot;
 
-import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import org.aopalliance.intercept.MethodInterceptor;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.aop.framework.ProxyFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.core.NativeDetector;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.web.AdditionalPathsMapper;
+import org.springframework.boot.actuate.endpoint.web.WebServerNamespace;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.health.actuate.endpoint.AdditionalHealthEndpointPath;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
+import org.springframework.boot.health.actuate.endpoint.HttpCodeStatusMapper;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
+import org.springframework.core.env.Environment;
 
 /**
  * Moves {@link RedlockReadinessIndicator} from {@code /actuator/health} to the readiness probe, if that is on. Spring
  * Boot has no properties for the former, and declaring the latter by properties would change its other members and its
- * status codes. A group that the application declares stays as it is.
- *
- * <p>It uses proxies and reflection because Spring Boot 3 and 4 have the types in different packages. If a later
- * release changes their methods, it warns and leaves the groups as they are.
+ * status codes. A group whose members the application declares stays as it is.
  */
-final class HealthGroups implements BeanPostProcessor {
+final class HealthGroups implements HealthEndpointGroups, AdditionalPathsMapper {
 
-    private static final Logger LOG = LoggerFactory.getLogger(HealthGroups.class);
     private static final String INDICATOR = "redlockReadiness";
+    private static final String READINESS = "readiness";
 
-    private record Adjusted(Object group, Object proxy) {}
+    private final HealthEndpointGroups groups;
+    private final boolean isReadinessDeclared;
+
+    /** Spring Boot recognizes the primary group by identity. It lists the groups only in the health of that one. */
+    private final HealthEndpointGroup primary;
+
+    HealthGroups(HealthEndpointGroups groups, Environment environment) {
+        this.groups = groups;
+        isReadinessDeclared = isDeclared(environment, "include") || isDeclared(environment, "exclude");
+        primary = new WithMembers(
+                groups::getPrimary,
+                name -> !name.equals(INDICATOR) && groups.getPrimary().isMember(name));
+    }
+
+    private static boolean isDeclared(Environment environment, String list) {
+        return !Binder.get(environment)
+                .bind("management.endpoint.health.group.readiness." + list, Bindable.setOf(String.class))
+                .orElseGet(Set::of)
+                .isEmpty();
+    }
 
     @Override
-    public Object postProcessAfterInitialization(Object bean, String name) {
-        // A native executable cannot define proxies at run time.
-        if (!isGroups(bean, name) || NativeDetector.inNativeImage()) {
-            return bean;
-        }
-        try {
-            checkMethods(bean.getClass());
-        } catch (NoSuchMethodException changed) {
-            LOG.warn(
-                    "/actuator/health may be DOWN while Redis is down, because this Spring Boot release lacks {}."
-                            + " Use /actuator/health/liveness as the liveness probe, and add redlockReadiness to the"
-                            + " group readiness, or use a supported release",
-                    changed.getMessage());
-            return bean;
-        }
-        Object groups = intercept(bean, "get", call -> withIndicatorIfProbe(call.proceed()));
-        // Spring Boot recognizes the primary group by identity. It lists the groups only in the health of that one.
-        AtomicReference<@Nullable Adjusted> latest = new AtomicReference<>();
-        return intercept(groups, "getPrimary", call -> {
-            Object group = Objects.requireNonNull(call.proceed());
-            return Objects.requireNonNull(latest.updateAndGet(known -> adjust(group, known)))
-                    .proxy();
-        });
+    public HealthEndpointGroup getPrimary() {
+        return primary;
     }
 
-    @SuppressWarnings("ReferenceEquality")
-    private static Adjusted adjust(Object group, @Nullable Adjusted known) {
-        return known != null && known.group() == group ? known : new Adjusted(group, withoutIndicator(group));
+    @Override
+    public Set<String> getNames() {
+        return groups.getNames();
     }
 
-    /** Either name suffices, so a release may change one of them. */
-    private static boolean isGroups(Object bean, String name) {
-        return name.equals("healthEndpointGroups")
-                || bean.getClass().getName().endsWith(".AutoConfiguredHealthEndpointGroups");
-    }
-
-    /**
-     * Checks that Spring Boot's types still have the methods that we intercept. A proxy would silently miss one that
-     * has another name.
-     */
-    @SuppressWarnings("ReturnValueIgnored") // each look-up throws if it finds nothing
-    private static void checkMethods(Class<?> groups) throws NoSuchMethodException {
-        groups.getMethod("getPrimary").getReturnType().getMethod("isMember", String.class);
-        groups.getMethod("get", String.class);
-    }
-
-    private static Object withoutIndicator(Object group) {
-        return intercept(group, "isMember", call -> INDICATOR.equals(call.getArguments()[0]) ? false : call.proceed());
-    }
-
-    /** In the probes that Spring Boot has made itself, our indicator belongs where {@code readinessState} does. */
-    private static @Nullable Object withIndicatorIfProbe(@Nullable Object group) {
-        if (group == null || !group.getClass().getSimpleName().equals("AvailabilityProbesHealthEndpointGroup")) {
+    /** In the readiness probe, our indicator belongs where {@code readinessState} does. */
+    @Override
+    public @Nullable HealthEndpointGroup get(String name) {
+        HealthEndpointGroup group = groups.get(name);
+        if (group == null || !name.equals(READINESS) || isReadinessDeclared) {
             return group;
         }
-        return intercept(group, "isMember", call -> {
-            if (INDICATOR.equals(call.getArguments()[0])) {
-                call.getArguments()[0] = "readinessState";
-            }
-            return call.proceed();
-        });
+        return new WithMembers(
+                () -> group, member -> group.isMember(member.equals(INDICATOR) ? "readinessState" : member));
     }
 
-    private static Object intercept(Object target, String method, MethodInterceptor replacement) {
-        ProxyFactory proxy = new ProxyFactory(target);
-        proxy.addAdvice((MethodInterceptor)
-                call -> call.getMethod().getName().equals(method) ? replacement.invoke(call) : call.proceed());
-        return proxy.getProxy(target.getClass().getClassLoader());
+    /** Spring Security finds paths such as {@code /readyz} here. */
+    @Override
+    public @Nullable List<String> getAdditionalPaths(EndpointId endpoint, WebServerNamespace namespace) {
+        return groups instanceof AdditionalPathsMapper paths ? paths.getAdditionalPaths(endpoint, namespace) : null;
+    }
+
+    /** A group with other members. */
+    private record WithMembers(Supplier<HealthEndpointGroup> group, Predicate<String> members)
+            implements HealthEndpointGroup {
+
+        @Override
+        public boolean isMember(String name) {
+            return members.test(name);
+        }
+
+        @Override
+        public boolean showComponents(SecurityContext caller) {
+            return group.get().showComponents(caller);
+        }
+
+        @Override
+        public boolean showDetails(SecurityContext caller) {
+            return group.get().showDetails(caller);
+        }
+
+        @Override
+        public StatusAggregator getStatusAggregator() {
+            return group.get().getStatusAggregator();
+        }
+
+        @Override
+        public HttpCodeStatusMapper getHttpCodeStatusMapper() {
+            return group.get().getHttpCodeStatusMapper();
+        }
+
+        @Override
+        public @Nullable AdditionalHealthEndpointPath getAdditionalPath() {
+            return group.get().getAdditionalPath();
+        }
     }
 }

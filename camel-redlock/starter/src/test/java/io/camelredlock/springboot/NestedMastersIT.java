@@ -27,9 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -157,8 +156,7 @@ final class NestedMastersIT {
         assertThat(HealthCheckHelper.invokeReadiness(member.getBean(CamelContext.class), "full"))
                 .anyMatch(result -> result.getCheck().getId().contains("redlock"));
         RedlockReadinessIndicator indicator = member.getBean(RedlockReadinessIndicator.class);
-        await().until(() ->
-                indicator.getState(member.getBean(ApplicationAvailability.class)) == ReadinessState.ACCEPTING_TRAFFIC);
+        await().until(() -> indicator.health().getStatus().equals(Status.UP));
     }
 
     private void awaitTicks() {

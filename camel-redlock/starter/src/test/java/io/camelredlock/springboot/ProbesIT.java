@@ -76,12 +76,23 @@ final class ProbesIT {
         }
     }
 
+    @Test
+    void aProbeWithOptionsButNoListKeepsTheIndicator() throws Exception {
+        try (ConfigurableApplicationContext spring =
+                start("management.endpoint.health.group.readiness.show-components=always")) {
+            assertThat(new ActuatorClient(spring)
+                            .at("/actuator/health")
+                            .get("/readiness")
+                            .body())
+                    .contains("\"readinessState\"", "\"redlockReadiness\"");
+        }
+    }
+
     private ConfigurableApplicationContext start(String... properties) {
         return new SpringApplicationBuilder(Application.class)
                 .properties(
                         "server.port=0",
                         "server.address=127.0.0.1",
-                        "management.endpoint.health.probes.enabled=true",
                         "camel.cluster.redlock.nodes=" + redis.addresses(),
                         "camel.cluster.redlock.key-prefix=redlock:")
                 .properties(properties)

@@ -10,9 +10,7 @@ import org.apache.camel.health.HealthCheck;
 import org.apache.camel.health.HealthCheckRegistry;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.junit.jupiter.api.Test;
-import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.ApplicationAvailabilityBean;
-import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.health.contributor.Status;
 
 /** Checks the readiness before Camel has started the cluster service. */
 final class RedlockReadinessIndicatorTest {
@@ -28,9 +26,8 @@ final class RedlockReadinessIndicatorTest {
             context.build();
             service.init();
 
-            ApplicationAvailability availability = new ApplicationAvailabilityBean();
-            assertThat(new RedlockReadinessIndicator(availability, context).getState(availability))
-                    .isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+            assertThat(new RedlockReadinessIndicator(context).health().getStatus())
+                    .isEqualTo(Status.OUT_OF_SERVICE);
             HealthCheck.Result result = Objects.requireNonNull(HealthCheckRegistry.get(context))
                     .getCheck("redlock")
                     .orElseThrow()

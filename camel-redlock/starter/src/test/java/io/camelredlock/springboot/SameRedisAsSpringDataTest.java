@@ -26,9 +26,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.SpringBootVersion;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
@@ -76,6 +76,7 @@ final class SameRedisAsSpringDataTest {
                 "host=r1 username=default password=",
                 "host=r1 ssl.bundle=redis",
                 "host=r1 ssl.bundle=redis ssl.enabled=false",
+                "host=r1 ssl.bundle=",
                 "host=r1 ssl.bundle= ssl.enabled=false",
                 "host=r1 ssl.bundle= ssl.enabled=true",
                 "url=redis://r1:7000 host=ignored port=1 database=0",
@@ -101,36 +102,19 @@ final class SameRedisAsSpringDataTest {
         assertThat(warnings()).isEmpty();
     }
 
-    /**
-     * Spring Data turns TLS on for it in Spring Boot 3.5.10, but not in 3.5.16. Following that would drop TLS without a
-     * word.
-     */
-    @Test
-    void anEmptyBundleNameTurnsTlsOnInEverySpringBoot3() {
-        boolean isBoot3 = SpringBootVersion.getVersion().startsWith("3.");
-
-        with("host=r1 ssl.bundle=")
-                .run(context -> assertThat(ours(context).nodes())
-                        .isEqualTo(
-                                isBoot3
-                                        ? "rediss://r1:6379"
-                                        : springData(context).nodes()));
-    }
-
     static Stream<Map<String, ?>> details() {
-        // Spring Boot 3 asks the nested object for the bundle, and Spring Boot 4 the details themselves.
         SslBundle tls = SslBundle.systemDefault();
         List<String> nodes = List.of("n1:1", "::1:2");
-        Map<String, ?> sentinel = Map.of("master", "m", "nodes", nodes, "database", 4, "sslBundle", tls);
+        Map<String, ?> sentinel = Map.of("master", "m", "nodes", nodes, "database", 4);
         Map<String, ?> login = Map.of("master", "m", "nodes", nodes, "database", 0, "username", "w", "password", "x");
         return Stream.of(
                 Map.of("standalone", Map.of("host", "b", "port", 7001)),
                 Map.of("standalone", Map.of("host", "::1", "port", 7001, "database", 3), "password", "secret"),
-                Map.of("standalone", Map.of("host", "b", "port", 7001, "sslBundle", tls), "sslBundle", tls),
+                Map.of("standalone", Map.of("host", "b", "port", 7001), "sslBundle", tls),
                 Map.of("sentinel", sentinel, "cluster", Map.of("nodes", nodes), "sslBundle", tls),
                 Map.of("sentinel", login, "username", "app", "password", "secret"),
                 Map.of("cluster", Map.of("nodes", nodes), "standalone", Map.of("host", "b", "port", 1, "database", 3)),
-                Map.of("cluster", Map.of("nodes", nodes, "sslBundle", tls), "sslBundle", tls, "password", "secret"));
+                Map.of("cluster", Map.of("nodes", nodes), "sslBundle", tls, "password", "secret"));
     }
 
     @ParameterizedTest
@@ -220,7 +204,7 @@ final class SameRedisAsSpringDataTest {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         SslAutoConfiguration.class,
-                        SpringData.AUTO_CONFIGURATION,
+                        DataRedisAutoConfiguration.class,
                         RedlockClusterServiceAutoConfiguration.class))
                 .withPropertyValues(
                         "camel.cluster.redlock.enabled=true",

@@ -7,22 +7,13 @@ import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.boot.SpringBootVersion;
-import org.springframework.util.ClassUtils;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
 import org.springframework.util.StringUtils;
 
-/** Spring Boot's types for Redis, by name, so that the same test classes run on Spring Boot 3 and 4. */
+/** Makes connection details for Spring Data, as a test container does. */
 final class SpringData {
-
-    private static final String PREFIX = SpringBootVersion.getVersion().startsWith("3.")
-            ? "org.springframework.boot.autoconfigure.data.redis.Redis"
-            : "org.springframework.boot.data.redis.autoconfigure.DataRedis";
-
-    static final Class<?> AUTO_CONFIGURATION = type("AutoConfiguration");
-    static final Class<?> DETAILS = type("ConnectionDetails");
 
     private SpringData() {}
 
@@ -31,10 +22,7 @@ final class SpringData {
      * node.
      */
     static void registerDetails(BeanDefinitionRegistry beans, Map<String, ?> properties) {
-        register(beans, DETAILS, properties);
-    }
-
-    private static <T> void register(BeanDefinitionRegistry beans, Class<T> type, Map<String, ?> properties) {
+        Class<DataRedisConnectionDetails> type = DataRedisConnectionDetails.class;
         beans.registerBeanDefinition("details", new RootBeanDefinition(type, () -> implement(type, properties)));
     }
 
@@ -63,11 +51,6 @@ final class SpringData {
 
     private static Object node(Object address) {
         String[] parts = address.toString().split(":(?=\\d+$)", 2);
-        return BeanUtils.instantiateClass(
-                type("ConnectionDetails$Node").getConstructors()[0], parts[0], Integer.valueOf(parts[1]));
-    }
-
-    private static Class<?> type(String name) {
-        return ClassUtils.resolveClassName(PREFIX + name, null);
+        return new DataRedisConnectionDetails.Node(parts[0], Integer.parseInt(parts[1]));
     }
 }
