@@ -14,8 +14,7 @@ public final class Application {
     public static void main(String[] arguments) throws Exception {
         JedisOptions redis = JedisOptions.builder().nodes(arguments[0]).build();
         try (Redlock redlock = JedisRedlock.connect(redis, RedlockOptions.defaults())) {
-            long token = redlock.use(redlock.request("report"), (lease, signal) -> lease.fencingToken())
-                    .orElseThrow();
+            long token = redlock.use(redlock.request("report"), (lease, signal) -> lease.fencingToken());
             System.out.println("Lock taken in " + Redlock.class.getModule() + ", token " + token);
         }
     }

@@ -66,8 +66,8 @@ final class BesideLettuceIT {
                     start(arguments[0], arguments[1], "camel.cluster.redlock.enabled=true")) {
                 Redlock redlock = shop.getBean(Shop.class).redlock;
                 Object lettuce = shop.getBean(LettuceConnectionFactory.class).getClientConfiguration();
-                System.out.println(redlock.use(redlock.request("order"), (lease, signal) -> "locked")
-                                .orElseThrow() + ", pooled: " + (lettuce instanceof LettucePoolingClientConfiguration));
+                System.out.println(redlock.use(redlock.request("order"), (lease, signal) -> "locked") + ", pooled: "
+                        + (lettuce instanceof LettucePoolingClientConfiguration));
             }
         }
     }

@@ -108,11 +108,9 @@ final class BesideLibrariesIT {
             assertThat(spring.getBean(RedlockClusterService.class).getNodes()).isEqualTo(redis.addresses());
 
             Redlock engine = spring.getBean(Redlock.class);
-            assertThat(engine.use(
-                                    engine.request("order"),
-                                    (lease, signal) -> redis.get(0).keys())
-                            .orElseThrow())
-                    .contains("redlock:order");
+            var keys = engine.use(
+                    engine.request("order"), (lease, signal) -> redis.get(0).keys());
+            assertThat(keys).contains("redlock:order");
         }
     }
 

@@ -154,7 +154,7 @@ final class RedissonCallsIT {
         assertThat(otherRedisson.getLock("a").isLocked()).isFalse();
 
         assertThat(otherRedlock.acquire(otherRedlock.request("b"))).isPresent();
-        assertThat(redlock.use(redlock.request("a", "b").timeout(BRIEFLY), (lease, signal) -> "ran"))
+        assertThat(redlock.tryUse(redlock.request("a", "b").timeout(BRIEFLY), (lease, signal) -> "ran"))
                 .isEmpty();
         assertThat(otherRedlock.acquire(otherRedlock.request("a"))).isPresent();
     }
@@ -179,8 +179,7 @@ final class RedissonCallsIT {
     }
 
     private long tokenOf(String name) throws Exception {
-        return redlock.use(redlock.request(name), (lease, signal) -> lease.fencingToken())
-                .orElseThrow();
+        return redlock.use(redlock.request(name), (lease, signal) -> lease.fencingToken());
     }
 
     private Optional<Holder> holderOf(String name) {

@@ -37,7 +37,7 @@ enum Entering {
         LeaseRequest request = engine.request(name).timeout(timeout).autoExtend(true);
         switch (this) {
             case USE -> {
-                if (engine.use(request, (lease, signal) -> work.call()).isEmpty()) {
+                if (engine.tryUse(request, (lease, signal) -> work.call()).isEmpty()) {
                     throw new TimeoutException(name + " is taken");
                 }
             }

@@ -243,12 +243,11 @@ final class LocksUntilCommitIT extends OneLockContext {
         assertThatThrownBy(() -> inTransaction(() -> {
                     run(locks, "use", account, journal);
                     return engine.use(engine.request(journal, savings), (lease, signal) -> {
-                                locks.lose(leases.get(0));
-                                assertThat(lease.isValid()).isFalse();
-                                assertThat(signal.isAborted()).isTrue();
-                                return true;
-                            })
-                            .isPresent();
+                        locks.lose(leases.get(0));
+                        assertThat(lease.isValid()).isFalse();
+                        assertThat(signal.isAborted()).isTrue();
+                        return true;
+                    });
                 }))
                 .isInstanceOf(LeaseLostException.class);
     }
@@ -400,9 +399,7 @@ final class LocksUntilCommitIT extends OneLockContext {
     private boolean run(LockContext member, String way, String... names) throws Exception {
         Redlock engine = member.component().redlock();
         switch (way) {
-            case "use" ->
-                assertThat(engine.use(engine.request(names), (lease, signal) -> workUnder(lease)))
-                        .isPresent();
+            case "use" -> engine.use(engine.request(names), (lease, signal) -> workUnder(lease));
             case "once" -> once(member).run(names[0], (lease, signal) -> workUnder(lease));
             case "lock" -> {
                 Lock lock = engine.lock(names[0]);

@@ -328,8 +328,7 @@ final class SenderMakesWayIT extends SendingRoutes {
     private void askInJava(String way, String wanted) throws Exception {
         LeaseRequest request = engine().request(wanted).timeout(PATIENCE.dividedBy(2));
         switch (way) {
-            case "use" ->
-                assertThat(engine().use(request, (lease, signal) -> true)).isPresent();
+            case "use" -> engine().use(request, (lease, signal) -> true);
             case "acquire" -> engine().acquire(request).orElseThrow().close();
             case "Java's try" -> engine().tryAcquire(wanted).orElseThrow().close();
             default -> new Permits(engine(), 2).acquire(request).orElseThrow().close();

@@ -268,7 +268,7 @@ final class TickStepIT extends TwoTickingContexts {
         Once once = new Once(redlock, name);
 
         assertThat(redlock.<Object>use(redlock.request(name), (lease, signal) -> null))
-                .isEmpty();
+                .isNull();
         assertThat(once.<Object>run("mail", (lease, signal) -> null)).isEmpty();
         assertThat(once.isDone("mail")).isTrue();
     }

@@ -81,15 +81,14 @@ final class ClaimedWorkIT {
     private static void heir(Rivals rivals) throws Exception {
         Redlock worker = rivals.member("worker");
         try (LongWork work = LongWork.under(worker, LOCK)) {
-            Future<Optional<Long>> otherThread =
+            Future<Long> otherThread =
                     elsewhere(() -> worker.use(patient(worker, LOCK), (lease, signal) -> lease.fencingToken()));
             lose(rivals, work);
 
             long latest = work.lease().fencingToken();
             for (int call = 0; call < 2; call++) {
-                long token = work.inside(
-                                () -> worker.use(patient(worker, LOCK), (lease, signal) -> lease.fencingToken()))
-                        .orElseThrow();
+                long token =
+                        work.inside(() -> worker.use(patient(worker, LOCK), (lease, signal) -> lease.fencingToken()));
                 assertThat(token).isGreaterThan(latest);
                 latest = token;
             }
@@ -99,7 +98,7 @@ final class ClaimedWorkIT {
 
             work.assertKeepsOut(otherThread, LONG);
             work.end();
-            assertThat(get(otherThread).orElseThrow()).isGreaterThan(latest);
+            assertThat(get(otherThread)).isGreaterThan(latest);
         }
     }
 

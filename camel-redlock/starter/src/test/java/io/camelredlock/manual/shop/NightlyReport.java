@@ -19,7 +19,7 @@ class NightlyReport {
 
     @Scheduled(cron = "0 0 4 * * *")
     void run() throws Exception {
-        redlock.use(redlock.request("report").timeout(Duration.ZERO), (lease, signal) -> write());
+        redlock.tryUse(redlock.request("report").timeout(Duration.ZERO), (lease, signal) -> write());
     }
 
     int written() {

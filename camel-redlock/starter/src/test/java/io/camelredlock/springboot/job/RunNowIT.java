@@ -50,7 +50,7 @@ final class RunNowIT {
         @OncePerTick("use")
         public void use() throws Exception {
             note("use "
-                    + redlock.use(redlock.request("use").timeout(Duration.ofMillis(10)), (lease, signal) -> true)
+                    + redlock.tryUse(redlock.request("use").timeout(Duration.ofMillis(10)), (lease, signal) -> true)
                             .isPresent());
         }
 

@@ -250,7 +250,7 @@ final class ReentryIT extends OneShop {
             engine.threadLocks().attach(new BusyHost(leftForRedis));
             LeaseRequest request = shop.request(b).timeout(Duration.ofMillis(200));
 
-            assertThat(engine.use(request, (lease, signal) -> true)).isEmpty();
+            assertThat(engine.tryUse(request, (lease, signal) -> true)).isEmpty();
             assertThatThrownBy(() -> engine.threadLocks().enter(request)).isInstanceOf(LockTakenException.class);
         }
         assertThat(leftForRedis).hasSize(2).containsOnly(Duration.ofMillis(1));

@@ -201,7 +201,7 @@ final class Shop implements AutoCloseable {
         };
         switch (way) {
             case "annotation" -> orders.locked(id, work);
-            case "use" -> unchecked(() -> redlock.use(request(id), asWork).orElseThrow());
+            case "use" -> unchecked(() -> redlock.use(request(id), asWork));
             case "once" ->
                 unchecked(() -> new Once(redlock, "orders").run(id, asWork).orElseThrow());
             case "acquire" -> {

@@ -19,7 +19,6 @@ import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,7 +100,7 @@ final class SpringStopIT {
     void queuedCallsGetTheirLocks(String setting) {
         start(setting);
         AtomicInteger begun = new AtomicInteger();
-        List<Future<Optional<Integer>>> calls = IntStream.range(0, 40)
+        List<Future<Integer>> calls = IntStream.range(0, 40)
                 .mapToObj(number -> executor.submit(() -> {
                     begun.incrementAndGet();
                     soon().until(() -> executor.getThreadPoolExecutor().isShutdown());
@@ -114,7 +113,7 @@ final class SpringStopIT {
 
         assertThat(elsewhere(this::closeSpring)).succeedsWithin(PATIENCE);
 
-        assertThat(calls).allSatisfy(call -> assertThat(call.get()).isPresent());
+        assertThat(calls).allSatisfy(call -> assertThat(call.get()).isNotNull());
         assertThatThrownBy(() -> engine.tryAcquire("order"))
                 .isInstanceOf(RedlockClosedException.class)
                 .hasMessageContaining("too late");
@@ -134,19 +133,18 @@ final class SpringStopIT {
 
         Future<?> stop = elsewhere(this::closeSpring);
         soon().until(() -> camel.isStopped() && next.isLeader());
-        Future<Optional<Boolean>> later =
-                elsewhere(() -> service.redlock().use(engine.request("order"), (lease, signal) -> {
-                    laterCallRuns.complete(null);
-                    mayEnd.join();
-                    return true;
-                }));
+        Future<Boolean> later = elsewhere(() -> service.redlock().use(engine.request("order"), (lease, signal) -> {
+            laterCallRuns.complete(null);
+            mayEnd.join();
+            return true;
+        }));
         assertThat(queued).succeedsWithin(PATIENCE);
         assertThat(CompletableFuture.runAsync(() -> {}, engine.callbacks())).succeedsWithin(PATIENCE);
         soon().until(() -> refusesNewCalls() && !stop.isDone());
         assertThat(other.tryAcquire("order")).isEmpty();
         mayEnd.complete(null);
 
-        assertThat(later).succeedsWithin(PATIENCE).isEqualTo(Optional.of(true));
+        assertThat(later).succeedsWithin(PATIENCE).isEqualTo(true);
         assertThat(stop).succeedsWithin(PATIENCE);
         assertThat(other.tryAcquire("order")).isPresent();
         assertThatThrownBy(service::redlock).isInstanceOf(IllegalStateException.class);
@@ -224,7 +222,7 @@ final class SpringStopIT {
 
     private boolean refusesNewCalls() throws Exception {
         try {
-            return engine.use(engine.request("probe"), (lease, signal) -> false).orElse(false);
+            return engine.use(engine.request("probe"), (lease, signal) -> false);
         } catch (RedlockClosedException tooLate) {
             return true;
         }

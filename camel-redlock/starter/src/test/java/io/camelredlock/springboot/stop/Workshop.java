@@ -285,9 +285,7 @@ class Workshop extends RouteBuilder {
             switch (way) {
                 case STEP, POLICY -> routes.sendBody("direct:" + way, work);
                 case ANNOTATION -> annotated.run(work);
-                case USE ->
-                    assertThat(engine.use(engine.request("USE"), (lease, signal) -> done(work)))
-                            .isPresent();
+                case USE -> engine.use(engine.request("USE"), (lease, signal) -> done(work));
                 case ONCE ->
                     assertThat(new Once(engine, "ONCE").run(part, (lease, signal) -> done(work)))
                             .isPresent();

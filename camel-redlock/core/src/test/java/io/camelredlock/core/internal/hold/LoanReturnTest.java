@@ -42,7 +42,7 @@ final class LoanReturnTest extends StoppingEngine {
             }
         });
 
-        assertThatThrownBy(() -> redlock.use(redlock.request("order"), (lease, signal) -> {
+        assertThatThrownBy(() -> redlock.<Boolean>use(redlock.request("order"), (lease, signal) -> {
                     assertThat(signal.isAborted()).isFalse();
                     stoppedWaiting.complete(null);
                     return signal.isAborted();

@@ -100,7 +100,7 @@ final class StopOfCallsTest extends StoppingEngine {
         locks.beginStop(TIMEOUT);
 
         assertThat(redlock.<Boolean>use(redlock.request("order"), (lease, signal) -> lease.isValid()))
-                .contains(true);
+                .isTrue();
         assertThatThrownBy(() -> redlock.use(redlock.request("order"), (lease, signal) -> signal.isAborted()))
                 .isExactlyInstanceOf(LeaseLostException.class);
 
