@@ -2,6 +2,7 @@
 package io.camelredlock.springboot;
 
 import io.camelredlock.springboot.internal.job.OncePerTickPostProcessor;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -18,5 +19,11 @@ final class OncePerTickAutoConfiguration {
     @Bean
     static OncePerTickPostProcessor.AfterSpring redlockScheduledTasks(OncePerTickPostProcessor methods) {
         return new OncePerTickPostProcessor.AfterSpring(methods);
+    }
+
+    @Bean
+    JobsEndFirst redlockJobsEndFirst(
+            ObjectProvider<OncePerTickPostProcessor> methods, ObjectProvider<SchedulersStopFirst> schedulers) {
+        return new JobsEndFirst(methods, schedulers);
     }
 }

@@ -39,6 +39,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 final class FixedRateTicksIT {
 
     private static final String AWAIT = "spring.task.scheduling.shutdown.await-termination";
+    private static final String SHORT_STOP = "spring.lifecycle.timeout-per-shutdown-phase=500ms";
 
     private final RedisNodes nodes = RedisNodes.start(1);
     private final Runs runs = new Runs();
@@ -149,7 +150,8 @@ final class FixedRateTicksIT {
 
     @Test
     void theLockOutlastsCamelWhileSpringAwaitsTheRun() throws Exception {
-        ConfigurableApplicationContext a = start(Lengthy.class, "member=a", AWAIT + "=true", AWAIT + "-period=5m");
+        ConfigurableApplicationContext a =
+                start(Lengthy.class, "member=a", SHORT_STOP, AWAIT + "=true", AWAIT + "-period=5m");
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> !runs.history.isEmpty());
         ConfigurableApplicationContext b = start(Lengthy.class, "member=b");
         CamelContext camel = a.getBean(CamelContext.class);
@@ -173,7 +175,8 @@ final class FixedRateTicksIT {
 
     @Test
     void theLockIsLeftToExpireWhenSpringStopsWaiting() {
-        ConfigurableApplicationContext a = start(Lengthy.class, "member=a", AWAIT + "=true", AWAIT + "-period=200ms");
+        ConfigurableApplicationContext a =
+                start(Lengthy.class, "member=a", SHORT_STOP, AWAIT + "=true", AWAIT + "-period=200ms");
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> !runs.history.isEmpty());
 
         a.close();
@@ -185,8 +188,7 @@ final class FixedRateTicksIT {
 
     @Test
     void aNewMemberRepeatsARunThatTheStopCutOff() {
-        ConfigurableApplicationContext a =
-                start(Lengthy.class, "member=a", "spring.lifecycle.timeout-per-shutdown-phase=500ms");
+        ConfigurableApplicationContext a = start(Lengthy.class, "member=a", SHORT_STOP);
         await().atMost(PATIENCE.multipliedBy(2)).until(() -> !runs.history.isEmpty());
 
         a.close();

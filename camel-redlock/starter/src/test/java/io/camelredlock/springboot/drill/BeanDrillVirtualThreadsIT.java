@@ -4,7 +4,6 @@ package io.camelredlock.springboot.drill;
 import static io.camelredlock.testkit.BeanDrill.Event.CUT_OFF;
 import static io.camelredlock.testkit.BeanDrill.Event.STOP;
 import static io.camelredlock.testkit.BeanDrill.Fault.OVERLAP;
-import static io.camelredlock.testkit.BeanDrill.Fault.REPEATED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.springboot.drill.web.Counting;
@@ -21,19 +20,17 @@ final class BeanDrillVirtualThreadsIT {
 
     private static final String VIRTUAL_THREADS = "spring.threads.virtual.enabled";
 
-    /** Spring does not wait for a job on a virtual thread, so the stop ends the held call before its commit. */
     @Test
-    void aTransactedJobIsRepeatedAfterAStop() throws Exception {
+    void aStopWaitsForATransactedJob() throws Exception {
         try (Database database = new Database(Reporting.SCHEMA)) {
             Report report = Reporting.drill("appendInTransaction", database)
                     .property(VIRTUAL_THREADS, "true")
                     .events(STOP)
-                    .tolerate(REPEATED, STOP)
                     .run();
 
             assertThat(report.toString())
-                    .startsWith("TOLERATED stop: REPEATED, tolerated;")
-                    .contains("and ended with its JVM");
+                    .startsWith("OK stop: the check passed;")
+                    .contains("and returned");
             assertThat(database.number("SELECT COUNT(*) FROM report WHERE thread LIKE 'VirtualThread%'"))
                     .isPositive();
         }

@@ -84,7 +84,7 @@ final class DeclaredMethodsIT {
         @Autowired
         Never never;
 
-        @Scheduled(initialDelay = 1)
+        @Scheduled(fixedRate = 10_000, timeUnit = TimeUnit.DAYS)
         @OncePerTick("caller")
         public void run() {
             never.run();
@@ -95,7 +95,7 @@ final class DeclaredMethodsIT {
     static class BehindInterface extends Noting implements Runnable {
 
         @Override
-        @Scheduled(initialDelay = 1)
+        @Scheduled(fixedRate = 10_000, timeUnit = TimeUnit.DAYS)
         @OncePerTick("interface")
         public void run() {
             note("interface, locked " + CurrentTick.find().isPresent());
@@ -182,7 +182,7 @@ final class DeclaredMethodsIT {
 
     static class InTransaction extends Noting {
 
-        @Scheduled(initialDelay = 1)
+        @Scheduled(fixedRate = 10_000, timeUnit = TimeUnit.DAYS)
         @OncePerTick("transaction")
         @Transactional
         public void write() {
@@ -333,6 +333,12 @@ final class DeclaredMethodsIT {
         void work() {}
     }
 
+    static class OneTime {
+        @Scheduled(initialDelay = 1)
+        @OncePerTick("job")
+        void work() {}
+    }
+
     static class BadAge {
         @Scheduled(cron = "@daily")
         @OncePerTick(value = "job", catchUp = "soon")
@@ -354,6 +360,8 @@ final class DeclaredMethodsIT {
                         "a class that is not final",
                         Mixed.class,
                         "Write each @Scheduled with cron",
+                        OneTime.class,
+                        "call Once.run",
                         BadAge.class,
                         "The attribute catchUp")
                 .forEach((bean, advice) -> assertThatThrownBy(() -> members.start(bean))

@@ -9,18 +9,16 @@ import io.camelredlock.springboot.CurrentTick;
 import io.camelredlock.springboot.OncePerTick;
 import io.camelredlock.testkit.RedisNode;
 import java.time.Duration;
-import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /**
- * A method works for longer than a takeover wait, or than the stop of its application. All options have their defaults.
+ * A method outlasts a takeover wait, or the stop of its application. The engine keeps its defaults.
  */
 @Tag("slow")
 @Tag("lengthy")
@@ -43,20 +41,11 @@ final class LongJobIT {
         }
     }
 
-    /** The scheduler that Spring Boot takes for virtual threads. No stop waits for it. */
-    static class UnawaitedScheduler {
-
-        @Bean
-        SimpleAsyncTaskScheduler taskScheduler() {
-            return new SimpleAsyncTaskScheduler();
-        }
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void theRepeatAfterARestartOfRedisBeginsOnlyWhenTheRunHasEnded(int servers) {
         try (JobMembers members = new JobMembers(servers)) {
-            startBoth(members, List.of(Report.class));
+            startBoth(members);
 
             members.nodes.forEach(RedisNode::kill);
             members.nodes.forEach(RedisNode::restartEmpty);
@@ -70,9 +59,10 @@ final class LongJobIT {
     }
 
     @Test
-    void aStopThatDoesNotWaitForTheJobLeavesItsLockToExpire() {
+    void aStopThatTheJobOutlastsLeavesItsLockToExpire() {
         try (JobMembers members = new JobMembers(1)) {
-            ConfigurableApplicationContext first = startBoth(members, List.of(Report.class, UnawaitedScheduler.class));
+            ConfigurableApplicationContext first = startBoth(
+                    members, "spring.lifecycle.timeout-per-shutdown-phase=1s", "spring.threads.virtual.enabled=true");
             RedisNode redis = members.nodes.get(0);
             String token = redis.get("redlock:report").orElseThrow();
 
@@ -84,10 +74,12 @@ final class LongJobIT {
         }
     }
 
-    private static ConfigurableApplicationContext startBoth(JobMembers members, List<Class<?>> beans) {
-        ConfigurableApplicationContext first = members.start(beans, "member=first");
+    private static ConfigurableApplicationContext startBoth(JobMembers members, String... properties) {
+        ConfigurableApplicationContext first = members.start(
+                Report.class,
+                Stream.concat(Stream.of("member=first"), Stream.of(properties)).toArray(String[]::new));
         members.awaitNotes("first begins", 1);
-        Redlock second = members.start(beans, "member=second").getBean(Redlock.class);
+        Redlock second = members.start(Report.class, "member=second").getBean(Redlock.class);
         soon().until(() -> second.waiters() > 0);
         return first;
     }

@@ -35,8 +35,7 @@ final class ScheduledTwins {
             "A firing that runs nothing counts in `redlock.firings.skipped`, and not in `tasks.scheduled.execution`.";
     static final String WAITS = "waits=true";
 
-    private static final List<String> METHODS =
-            List.of("cron", "twoCrons", "rate", "rateText", "delay", "delayText", "once");
+    private static final List<String> METHODS = List.of("cron", "twoCrons", "rate", "rateText", "delay", "delayText");
     private static final long WORK_MILLIS = 15;
 
     private ScheduledTwins() {}
@@ -89,12 +88,6 @@ final class ScheduledTwins {
         @OncePerTick("delayText")
         public void delayText() throws IOException {
             run("delayText");
-        }
-
-        @Scheduled(initialDelay = 100, scheduler = "${pool:}")
-        @OncePerTick("once")
-        public void once() throws IOException {
-            run("once");
         }
 
         @Scheduled(cron = "-")
@@ -152,7 +145,7 @@ final class ScheduledTwins {
 
         @Bean
         static BeanFactoryPostProcessor removal() {
-            return beans -> List.of("redlockScheduledTasks", "redlockScheduledMethods")
+            return beans -> List.of("redlockJobsEndFirst", "redlockScheduledTasks", "redlockScheduledMethods")
                     .forEach(((BeanDefinitionRegistry) beans)::removeBeanDefinition);
         }
     }
@@ -182,7 +175,7 @@ final class ScheduledTwins {
         JobMembers.soon()
                 .untilAsserted(() -> assertThat(METHODS)
                         .allMatch(method -> count(meters, method, "ERROR") > 0
-                                && (method.matches("once|cron|twoCrons") || count(meters, method, "SUCCESS") > 0)));
+                                && (method.matches("cron|twoCrons") || count(meters, method, "SUCCESS") > 0)));
         JobMembers.soon()
                 .until(() -> count(meters, "twoCrons", "SUCCESS") + JobMembers.count(meters, JobMembers.SKIPPED) > 0);
         member.getBean(ScheduledTaskHolder.class).getScheduledTasks().stream()

@@ -20,6 +20,9 @@ final class ScheduledVirtualThreadsIT {
                         "scheduling- VirtualThread",
                         List.of(ScheduledTwins.Methods.class),
                         "spring.threads.virtual.enabled=true",
+                        // Without these two, a stop waits only for the twin with the annotation.
+                        "spring.task.scheduling.shutdown.await-termination=true",
+                        "spring.task.scheduling.shutdown.await-termination-period=1m",
                         ScheduledTwins.WAITS));
     }
 }

@@ -245,7 +245,7 @@ final class SharedMethodsIT {
         @Autowired
         Redlock engine;
 
-        @Scheduled(initialDelay = 1)
+        @Scheduled(fixedRate = 10_000, timeUnit = TimeUnit.DAYS)
         @OncePerTick("fenced")
         void work() {
             CurrentTick.assertLocked();
