@@ -5,6 +5,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -31,6 +32,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import io.camelredlock.core.spi.Waiting;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +41,7 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -86,6 +89,17 @@ public final class HouseRules {
     static final ArchRule NOBODY_SLEEPS = noClasses()
             .should()
             .accessTargetWhere(target(name("sleep")).and(targetOwner(belongToAnyOf(Thread.class, TimeUnit.class))))
+            .allowEmptyShould(true);
+
+    /** A future's own wait may run other tasks of a fork-join pool; see {@link Waiting}. */
+    @ArchTest
+    static final ArchRule ONE_CLASS_WAITS_FOR_FUTURES = noClasses()
+            .that()
+            .doNotBelongToAnyOf(Waiting.class)
+            .should()
+            .accessTargetWhere(target(nameMatching("join|get|quietlyJoin.*"))
+                    .and(targetOwner(assignableTo(Future.class)))
+                    .as("waits for a future. Call Waiting, or resultNow() if the future is done"))
             .allowEmptyShould(true);
 
     @ArchTest

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.master;
 
+import io.camelredlock.core.spi.Waiting;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,7 +28,7 @@ final class InheritingThreads implements ThreadFactory {
         CompletableFuture<Runnable> task = new CompletableFuture<>();
         Thread thread = threads.newThread(() -> {
             createSuccessor();
-            task.join().run();
+            Waiting.on(task).run();
         });
         next.set(new Successor(thread, task));
     }

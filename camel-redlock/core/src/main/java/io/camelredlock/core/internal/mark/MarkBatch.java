@@ -60,7 +60,7 @@ public final class MarkBatch<T> {
             if (answer.isCompletedExceptionally()) {
                 open.add(key);
             } else {
-                onAnswer.accept(key, answer.join());
+                onAnswer.accept(key, answer.resultNow());
             }
         });
         boolean hasAdvanced = open.size() < before;
