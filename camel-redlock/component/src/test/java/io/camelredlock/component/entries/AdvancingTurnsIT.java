@@ -66,7 +66,7 @@ final class AdvancingTurnsIT extends OneLockContext {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource(way);
         policy.setTimeout(TIMEOUT.toMillis());
-        String again = step + TIMEOUT.toMillis();
+        String again = step + TIMEOUT.toMillis() + "ms";
         switch (way) {
             case "step" -> part.to(again).process(exchange -> store(way));
             case "synchronous" -> part.to(again + "&synchronous=true").process(exchange -> store(way));

@@ -327,7 +327,7 @@ final class EntryRefereeIT {
     }
 
     private static String step(String options, Duration timeout) {
-        return "redlock:order?lockName=" + NAME + "&timeout=" + timeout.toMillis() + options;
+        return "redlock:order?lockName=" + NAME + "&timeout=" + timeout.toMillis() + "ms" + options;
     }
 
     private static RedlockPolicy policy(Duration timeout) {
