@@ -32,6 +32,26 @@ final class OwnKeyPrefixIT {
         assertLocks(on(nodes.addresses()).keyPrefix(prefix).database(database));
     }
 
+    /** A Spring context, and so its engine, outlives the test for which the extension empties the nodes. */
+    @ParameterizedTest
+    @CsvSource({"depot:, 0", "redlock:, 3"})
+    void anEngineThatOutlivesItsTestDoesNotWaitInTheNext(String prefix, int database, RedisNodes nodes)
+            throws Exception {
+        JedisOptions options =
+                on(nodes.addresses()).keyPrefix(prefix).database(database).build();
+        try (Redlock redlock = JedisRedlock.connect(options, RedlockOptions.defaults())) {
+            acquire(redlock).close();
+
+            for (int laterTest = 0; laterTest < 2; laterTest++) {
+                nodes.recover();
+
+                try (Lease lease = acquire(redlock)) {
+                    assertThat(lease.isValid()).isTrue();
+                }
+            }
+        }
+    }
+
     @Test
     void theFirstLockDoesNotWaitBehindALink(RedisNodes nodes) throws Exception {
         assertLocks(on(nodes.links().addresses()).keyPrefix("shop:"));

@@ -108,7 +108,7 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
 
     /**
      * Undoes all faults but CONFIG SET and promotions: thaws and restarts the nodes, empties them and marks them as at
-     * the start.
+     * the start, also for each key prefix that an engine of this JVM has used on them.
      */
     public void recover() {
         links.forEach(NodeLinks::restore);

@@ -43,13 +43,17 @@ public final class FreshNodes {
     }
 
     /**
-     * Starts afresh for masters that have just been emptied and marked for these prefixes. {@code links} may grow
-     * later.
+     * Starts afresh for masters that have just been emptied and marked for these prefixes. It marks them again for each
+     * engine that has used them, because that may live on. {@code links} may grow later.
      */
     public static void watch(
             Object owner, List<RedisNode> masters, String addresses, List<NodeLinks> links, List<String> keyPrefixes) {
         if (keyPrefixes.contains(DEFAULT_PREFIX)) {
-            WATCHED.put(owner, new FreshNodes(masters, addresses, links));
+            FreshNodes fresh = new FreshNodes(masters, addresses, links);
+            FreshNodes earlier = WATCHED.put(owner, fresh);
+            if (earlier != null) {
+                earlier.marked().forEach(fresh::markAgain);
+            }
         }
     }
 
@@ -77,14 +81,27 @@ public final class FreshNodes {
         return PORT.matcher(addresses).results().map(MatchResult::group).toList();
     }
 
+    private synchronized Set<KeySpace> marked() {
+        return Set.copyOf(marked);
+    }
+
     /** After the first engine, a missing marker means lost data. */
-    private synchronized void markOnce(KeySpace keys) {
+    private void markOnce(KeySpace keys) {
+        mark(keys, SetParams.setParams().nx());
+    }
+
+    /** Replaces the marker that a living engine writes if it finds the master empty before we have marked it. */
+    private void markAgain(KeySpace keys) {
+        mark(keys, SetParams.setParams());
+    }
+
+    private synchronized void mark(KeySpace keys, SetParams condition) {
         if (marked.add(keys)) {
-            masters.stream().filter(node -> !node.isFrozen()).forEach(node -> mark(node, keys));
+            masters.stream().filter(node -> !node.isFrozen()).forEach(node -> copyMarker(node, keys, condition));
         }
     }
 
-    private static void mark(RedisNode master, KeySpace keys) {
+    private static void copyMarker(RedisNode master, KeySpace keys, SetParams condition) {
         String usual = KnownEmpty.nodeKeys(DEFAULT_PREFIX);
         try (Jedis source = master.jedis();
                 Jedis target = master.jedis()) {
@@ -96,7 +113,7 @@ public final class FreshNodes {
             found.forEach(key -> target.set(
                     key.replace(usual, KnownEmpty.nodeKeys(keys.prefix())),
                     source.get(key),
-                    SetParams.setParams().nx()));
+                    condition));
         } catch (JedisException fault) {
             LOG.debug("Node {} stays unmarked for {}, so the first lock on it waits", master, keys, fault);
         }
