@@ -83,7 +83,6 @@ final class PropertiesAndEnvironmentTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " "})
-    @Tag("before-camel-4.22")
     void emptyHealthCheckModeIsUnset(String empty) throws Exception {
         CamelContext context = started(Map.of(
                 "camel.cluster.redlock.nodes", dead(1),
