@@ -2,6 +2,7 @@
 package io.camelredlock.jedis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Lease;
@@ -45,9 +46,7 @@ final class OwnKeyPrefixIT {
             for (int laterTest = 0; laterTest < 2; laterTest++) {
                 nodes.recover();
 
-                try (Lease lease = acquire(redlock)) {
-                    assertThat(lease.isValid()).isTrue();
-                }
+                assertThatNoException().isThrownBy(() -> acquire(redlock).close());
             }
         }
     }

@@ -81,6 +81,8 @@ final class KeyPrefixTest {
                 "redlock-${STAGE}:",
                 "redlock-{{stage}}:",
                 "redlock-$(STAGE):",
+                "@project.artifactId@:",
+                "redlock-@app-name@:",
                 "\"shop:\"",
                 "shop: # ours",
                 "= shop:",
@@ -98,7 +100,7 @@ final class KeyPrefixTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"redlock:", "shop", "{redlock}:", "caf\u00E9 shop:", "shop#1:"})
+    @ValueSource(strings = {"redlock:", "shop", "{redlock}:", "caf\u00E9 shop:", "shop#1:", "shop@prod:"})
     void anyOtherPrefixIsUsedAsWritten(String prefix) {
         service.setKeyPrefix(prefix);
 

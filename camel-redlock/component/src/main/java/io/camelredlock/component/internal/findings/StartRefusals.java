@@ -3,11 +3,17 @@ package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.internal.camel.PooledExchanges;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
+import io.camelredlock.component.internal.options.Durations;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
+import io.camelredlock.component.internal.outline.StepUris;
 import org.apache.camel.CamelContext;
+import org.apache.camel.util.StringHelper;
 
-/** Fails the start of a route that would leave its locks held, lose its leadership's consumer, or skip a job. */
+/**
+ * Fails the start of a route that would leave its locks held, lose its leadership's consumer, skip a job, or take
+ * seconds for milliseconds.
+ */
 final class StartRefusals {
 
     private StartRefusals() {}
@@ -18,11 +24,23 @@ final class StartRefusals {
         if (PooledExchanges.areOn(context) && breaksWithPool(outline, context)) {
             PooledExchanges.refuse(context, "Route '" + id + "'");
         }
+        outline.root()
+                .nested()
+                .flatMap(step -> step.targets.stream())
+                .forEach(target -> StepUris.fixedOptionsOf(context, target)
+                        .forEach((option, value) ->
+                                refuseBareNumber(id, StringHelper.dashToCamelCase(option), String.valueOf(value))));
         for (Risk risk : SharedJobNames.of(outline)) {
             if (!checked.acknowledged().contains(risk.id())) { // too costly to read for every route
                 throw new IllegalStateException(checked.findingOf(risk) + " If the routes are meant to be one job, set "
                         + Acknowledgements.PREFIX + id + "=" + risk.id() + ", and the same for the other route");
             }
+        }
+    }
+
+    private static void refuseBareNumber(String routeId, String option, String value) {
+        if (Durations.isBareLockOption(option, value)) {
+            throw Durations.missingUnit("Route '" + routeId + "', option " + option, value);
         }
     }
 

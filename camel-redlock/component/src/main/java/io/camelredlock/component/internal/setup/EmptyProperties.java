@@ -18,7 +18,8 @@ public final class EmptyProperties {
     private static final String AS_WRITTEN = "redlock.as-written.";
 
     /** Leaves out the entries of maps, and {@code enabled}, which Camel reads itself. */
-    private static final Pattern OPTION = Pattern.compile("(?i)camel\\.(cluster|component)\\.redlock\\.(?!enabled$)[\\w-]+");
+    private static final Pattern OPTION =
+            Pattern.compile("(?i)camel\\.(cluster|component)\\.redlock\\.(?!enabled$)[\\w-]+");
 
     private EmptyProperties() {}
 

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.setup;
 
 import static io.camelredlock.component.fixture.DeadNodes.dead;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -46,7 +47,8 @@ final class EmptyPropertiesTest {
 
         RedlockComponent component = context.getComponent("redlock", RedlockComponent.class);
         RedlockConfiguration options = owner.equals("cluster")
-                ? context.hasService(RedlockClusterService.class).getConfiguration()
+                ? requireNonNull(context.hasService(RedlockClusterService.class))
+                        .getConfiguration()
                 : component.getConfiguration();
         assertThat(options.getPassword()).isNullOrEmpty();
         assertThat(options.getMaxTtl()).isNull();
@@ -66,7 +68,8 @@ final class EmptyPropertiesTest {
     }
 
     private CamelContext started(String properties) throws Exception {
-        main.setPropertyPlaceholderLocations("file:" + Files.writeString(folder.resolve("shop.properties"), properties));
+        main.setPropertyPlaceholderLocations(
+                "file:" + Files.writeString(folder.resolve("shop.properties"), properties));
         main.start();
         return main.getCamelContext();
     }

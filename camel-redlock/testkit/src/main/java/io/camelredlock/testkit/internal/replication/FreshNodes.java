@@ -110,10 +110,8 @@ public final class FreshNodes {
             if (keys.database() != 0) {
                 target.select(keys.database());
             }
-            found.forEach(key -> target.set(
-                    key.replace(usual, KnownEmpty.nodeKeys(keys.prefix())),
-                    source.get(key),
-                    condition));
+            found.forEach(key ->
+                    target.set(key.replace(usual, KnownEmpty.nodeKeys(keys.prefix())), source.get(key), condition));
         } catch (JedisException fault) {
             LOG.debug("Node {} stays unmarked for {}, so the first lock on it waits", master, keys, fault);
         }
