@@ -46,7 +46,7 @@ final class HooksTest {
         String source = """
                 String NAME = "second";
                 PrivateFields.read(of(a, b), "first", List.class);
-                PrivateFields.write(Owner.class, target, NAME, List.class, null);
+                PrivateFields.declares(Owner.class, NAME, List.class);
                 PrivateFields.read(target, computed(), type);
                 """;
 
@@ -54,9 +54,7 @@ final class HooksTest {
     }
 
     private static Stream<String> fieldsIn(String source) {
-        return find(
-                        "PrivateFields\\s*\\.(?:read|write|declares)\\((?:[^;&]*?,\\s*(?:\"([^\"]+)\"|([A-Z_]+)),)?",
-                        source)
+        return find("PrivateFields\\s*\\.(?:read|declares)\\((?:[^;&]*?,\\s*(?:\"([^\"]+)\"|([A-Z_]+)),)?", source)
                 .map(call -> call.group(1) != null
                         ? call.group(1)
                         : find("String " + call.group(2) + " = \"([^\"]+)\"", source)

@@ -14,7 +14,7 @@ record EntryCase(Holding holding, Leaving leaving, Entering entering) {
 
     static List<EntryCase> all() {
         return Stream.of(Holding.values())
-                .flatMap(holding -> Stream.of(Leaving.values())
+                .flatMap(holding -> Leaving.available().stream()
                         .flatMap(leaving -> Stream.of(Entering.values())
                                 .map(entering -> new EntryCase(holding, leaving, entering))))
                 .filter(EntryCase::exists)

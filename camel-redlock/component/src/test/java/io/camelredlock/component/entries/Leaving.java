@@ -10,6 +10,10 @@ import static io.camelredlock.component.entries.Leaving.Wait.ON_OTHER_THREAD;
 import static io.camelredlock.component.entries.Leaving.Wait.ON_SAME_THREAD;
 import static io.camelredlock.component.entries.Leaving.Wait.UNTIL_TIMEOUT;
 
+import io.camelredlock.component.fixture.CamelRelease;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Every way in which work leaves the holder's thread or exchange. {@link LeavingRoutes} has the route of each. */
 enum Leaving {
     DIRECT(OWN_UNIT, ON_SAME_THREAD, 1),
@@ -109,6 +113,13 @@ enum Leaving {
         this.kin = kin;
         this.wait = wait;
         this.entrants = entrants;
+    }
+
+    /** Returns the ways that work on this release of Camel. */
+    static List<Leaving> available() {
+        return Stream.of(values())
+                .filter(way -> way != KAMELET || CamelRelease.RUNS_KAMELETS)
+                .toList();
     }
 
     boolean isAwaited() {

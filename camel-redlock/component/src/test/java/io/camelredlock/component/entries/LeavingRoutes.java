@@ -39,7 +39,7 @@ record LeavingRoutes(RouteBuilder r, ProducerTemplate template, ExecutorService 
         r.from(QUEUE + "?concurrentConsumers=" + 3 * EntryRefereeIT.AT_ONCE).to(ENTER);
         r.from("seda:relay?concurrentConsumers=4").to(InOnly, QUEUE);
         r.routeTemplate("entrant").from("kamelet:source").to(ENTER);
-        for (Leaving way : Leaving.values()) {
+        for (Leaving way : Leaving.available()) {
             RouteDefinition route = r.from("direct:leave-" + way);
             if (way.name().contains("TEMPLATE")) {
                 route.process(exchange -> send(way, exchange));

@@ -417,6 +417,7 @@ final class SourceFindingsTest extends RoutesAtRest {
     }
 
     @Test
+    @Tag("before-camel-4.24") // camel-kamelet 4.18 calls a method that Camel 4.24 lacks
     void theSourceOfAKameletRunsOnFollowers() throws Exception {
         assertThat(findingsOf(r -> {
                     r.routeTemplate("plain").from("timer:a").to("kamelet:sink");

@@ -118,6 +118,7 @@ final class StepFindingsTest extends RoutesAtRest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("before-camel-4.24") // camel-kamelet 4.18 calls a method that Camel 4.24 lacks
     void aPolicyStopsAKameletBeforeItsCaller(boolean clustersAll) throws Exception {
         if (clustersAll) {
             member.context.addRoutePolicyFactory(ClusteredRoutePolicyFactory.forNamespace("orders"));
@@ -133,6 +134,7 @@ final class StepFindingsTest extends RoutesAtRest {
     }
 
     @Test
+    @Tag("before-camel-4.24") // camel-kamelet 4.18 calls a method that Camel 4.24 lacks
     void aSupervisingControllerHidesNoOtherRoute() throws Exception {
         member.context
                 .getRouteController()

@@ -101,6 +101,7 @@ final class LockNameIT extends OneLockContext {
 
     @ParameterizedTest
     @ValueSource(strings = {"order-${header.id}", "%41:ü=#${header.id}", "RAW(a+b c&${header.id})"})
+    @Tag("before-camel-4.24") // camel-kamelet 4.18 calls a method that Camel 4.24 lacks
     void anUnsetOptionalPropertyLeavesTheNameAlone(String expression) throws Exception {
         String step = "lockName=" + expression;
         startRoutes(r -> {

@@ -17,11 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.ValidationException;
+import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -81,6 +83,30 @@ final class FolderMatrixIT extends TwoOnceMembers {
                 .hasSize(options.contains("noop") ? SHAPES.size() * ENDINGS.size() : 0));
     }
 
+    /** Camel 4.24 stops a consumer for such an Error, which must not keep the other files of its poll. */
+    @ParameterizedTest
+    @EnumSource
+    void eachFileEndsOnceAfterAnErrorOfTheJvm(FolderSetup setup) throws Exception {
+        Path folder = FOLDERS.newFolder();
+        List<String> files = FolderSetup.deliver(folder, 0, 4);
+        String uri = FOLDERS.servers()
+                .uri(setup.scheme, folder.getFileName().toString(), setup.options + "&initialDelay=0&delay=20");
+        LambdaRouteBuilder routes = r -> r.from(uri).routeId("files").process(exchange -> {
+            if (attempted.add("any")) {
+                throw new StackOverflowError("the first file fails");
+            }
+            journal.write(exchange.getMessage().getBody(String.class));
+        });
+        a.start(routes);
+        soon().until(() -> !attempted.isEmpty());
+
+        b.start(routes);
+
+        soon().untilAsserted(() -> assertThat(journal.entries()).containsAll(files));
+        awaitNoLeases();
+        assertThat(journal.entries()).containsExactlyInAnyOrderElementsOf(files);
+    }
+
     /** Returns the entries that the journal must get. Camel takes a file whose failure was handled as finished. */
     private static List<String> deliver(Path folder, String options) throws IOException {
         FolderSetup.createTargets(folder);
@@ -137,7 +163,7 @@ final class FolderMatrixIT extends TwoOnceMembers {
         }
         journal.write(name + " fails");
         if (name.endsWith("error")) {
-            throw new StackOverflowError("the first attempt fails");
+            throw new NoClassDefFoundError("the first attempt fails");
         }
         throw name.endsWith("exception")
                 ? new IOException("the first attempt fails")

@@ -164,7 +164,7 @@ final class RepeatedTicksIT extends TwoTickingContexts {
     @Test
     void aTickIsRepeatedThroughEveryKindOfCall() throws Exception {
         Call.addRoutes(first.context, TestRoutes.of(r -> {
-            for (Call call : Call.values()) {
+            for (Call call : Call.available()) {
                 call.addTo(r.from(nightly.replace("report", call.name())), r, call.name());
                 r.from("direct:" + call)
                         .to(step.replace(name, name + call))
@@ -174,12 +174,12 @@ final class RepeatedTicksIT extends TwoTickingContexts {
         first.component().getConfiguration().setTtl(60_000L); // gives a busy node longer to answer
         first.context.start();
 
-        for (Call call : Call.values()) {
+        for (Call call : Call.available()) {
             soon().until(() -> overview(first).contains(name + call + ","));
             admin(first).runAgain(name + call);
             soon().alias(call.name()).until(() -> work.has(call + tick));
         }
-        assertThat(work.entries()).hasSameSizeAs(Call.values());
+        assertThat(work.entries()).hasSameSizeAs(Call.available());
     }
 
     @Test

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.shapes;
 
+import io.camelredlock.component.fixture.CamelRelease;
 import io.camelredlock.component.shapes.Shape.Trait;
 import io.camelredlock.core.harness.Samples;
 import java.util.ArrayList;
@@ -86,6 +87,7 @@ record ShapeCase(Feature feature, Shape shape, boolean inside, Nesting nesting, 
 
     private boolean exists() {
         return (inside || !shape.escapes(feature))
+                && (shape != Shape.KAMELET || CamelRelease.RUNS_KAMELETS)
                 && nesting.appliesTo(feature)
                 && (nesting == Nesting.PLAIN || !ending.isStop());
     }

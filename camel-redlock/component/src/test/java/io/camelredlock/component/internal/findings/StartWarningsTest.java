@@ -33,6 +33,7 @@ final class StartWarningsTest extends WithoutRedis {
 
     @ParameterizedTest
     @CsvSource({"master:n:kamelet:poll, 1", "kamelet:poll, 0", "master:n:direct:in, 0"})
+    @Tag("before-camel-4.24") // camel-kamelet 4.18 calls a method that Camel 4.24 lacks
     void masterCannotControlTheSourceOfAKamelet(String from, int warnings) throws Exception {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(DeadNodes.dead(1));

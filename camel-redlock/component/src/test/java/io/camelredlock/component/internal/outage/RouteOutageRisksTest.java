@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.camelredlock.component.fixture.Call;
 import io.camelredlock.component.fixture.JmsBroker;
@@ -30,6 +31,7 @@ final class RouteOutageRisksTest extends WithoutRedis {
     @ParameterizedTest
     @CsvSource({"TO, true", "ENRICH, true", "KAMELET, true", "WIRE_TAP, false", "FALLBACK, true"})
     void aStopReturnsTheItemOnlyIfTheConsumerLearnsOfTheFailure(Call call, boolean returns) throws Exception {
+        assumeTrue(Call.available().contains(call));
         RouteOutageRisks outlook = outlookOf(r -> {
             call.addTo(r.from("jms:in").autoStartup(false), r, "lock");
             r.from("direct:lock").to("redlock:a");

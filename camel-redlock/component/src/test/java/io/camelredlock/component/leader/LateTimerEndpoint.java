@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.leader;
 
-import java.net.URI;
 import java.util.Timer;
 import java.util.TimerTask;
 import org.apache.camel.CamelContext;
@@ -10,16 +9,13 @@ import org.apache.camel.Processor;
 import org.apache.camel.component.timer.TimerConsumer;
 import org.apache.camel.component.timer.TimerEndpoint;
 
-/** A timer whose consumer starts but is never scheduled, as when Camel does not call it as a startup listener. */
-final class UnscheduledTimerEndpoint extends TimerEndpoint {
+/** A timer whose consumer leaves the scheduling to its call as a startup listener, as it does in a resuming context. */
+final class LateTimerEndpoint extends TimerEndpoint {
 
-    static final String URI = "timer://unscheduled";
+    static final String URI = "timer://late";
 
-    private final Runnable onSkipped;
-
-    UnscheduledTimerEndpoint(CamelContext context, Runnable onSkipped) {
-        super(URI, context.getComponent("timer"), "unscheduled");
-        this.onSkipped = onSkipped;
+    LateTimerEndpoint(CamelContext context) {
+        super(URI, context.getComponent("timer"), "late");
     }
 
     @Override
@@ -27,7 +23,9 @@ final class UnscheduledTimerEndpoint extends TimerEndpoint {
         return new TimerConsumer(this, processor) {
             @Override
             protected void configureTask(TimerTask task, Timer timer) {
-                onSkipped.run();
+                if (isStarted()) {
+                    super.configureTask(task, timer);
+                }
             }
         };
     }
