@@ -24,7 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class HandOver {
 
-    /** A member that has only just started would keep camel-master's second. */
+    /** A member that has only just started would wait a second before it starts its consumer. */
     private static final int SETTLE_MILLIS = 2_000;
 
     private static final long FILE_LOCK_PERIOD_MILLIS = 10_000;

@@ -104,7 +104,7 @@ final class DebeziumRefusalIT {
         awaitOneThreadOfTheConsumer();
     }
 
-    /** While all threads for listeners are busy, camel-master hears of the loss a second after the engine. */
+    /** While all threads for listeners are busy, the route hears of the loss a second after the engine. */
     @Test
     void aRefusalBeforeTheStopLeavesNoThreadBehind() throws Exception {
         start("");
@@ -116,7 +116,7 @@ final class DebeziumRefusalIT {
         awaitOneThreadOfTheConsumer();
     }
 
-    /** camel-master skips a loss that is over when it hears of it, and then keeps its consumer. */
+    /** The route skips a loss that is over when it hears of it, and then keeps its consumer. */
     @Test
     void theEngineReadsOnIfTheNextTermBeginsBeforeItsStop() throws Exception {
         start("");

@@ -28,7 +28,7 @@ final class KafkaHandOver {
     private static final int STOPS = 7;
     private static final long ITEM_PERIOD_MILLIS = 50;
 
-    /** A member that has only just started would keep camel-master's second. */
+    /** A member that has only just started would wait a second before it starts its consumer. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
     private final String nodes;

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A consumer that Camel cannot suspend fails its running item at a change of leader. The manual's advice saves its
- * work.
+ * A server that Camel cannot suspend fails its running item at a change of leader, because it could not reply. The
+ * manual's advice saves its work.
  */
 @Tag("slow")
 @Tag("camel-contract")
@@ -79,6 +79,11 @@ final class UnsuspendableConsumerIT extends LeavingLeader {
         OneItem(ProcessorEndpoint endpoint, Processor steps, boolean waits) {
             super(endpoint, steps);
             this.waits = waits;
+        }
+
+        @Override
+        public boolean isHostedService() {
+            return true;
         }
 
         @Override

@@ -34,7 +34,7 @@ final class HandOver {
     static final String OLD = "old";
     static final String NEXT = "next";
 
-    /** A younger member keeps camel-master's second, which would hide a release that comes too early. */
+    /** A younger member waits a second before it starts a consumer, which would hide a release that comes too early. */
     private static final Duration WARM = Duration.ofSeconds(2);
 
     private final HandOverCase cell;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The consumer of a plain {@code master:} route still runs after its term, as it does for a moment when its member
- * wakes from a freeze. Here it goes on because all listener threads are busy, so camel-master hears nothing.
+ * wakes from a freeze. Here it goes on because all listener threads are busy, so the route hears nothing.
  */
 @Tag("slow")
 @Tag("camel-contract")

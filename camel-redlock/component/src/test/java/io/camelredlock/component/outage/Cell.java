@@ -41,7 +41,7 @@ record Cell(Event event, Inlet inlet, Feature feature, boolean isSlow) {
         return !inlet.advice.isEmpty();
     }
 
-    /** camel-master discards a seda: queue with the leadership, so all of it is in flight. */
+    /** No other member can read the seda: queue of a former leader, so all of it is in flight. */
     boolean losesQueue() {
         return isLed() && inlet == Inlet.SEDA;
     }

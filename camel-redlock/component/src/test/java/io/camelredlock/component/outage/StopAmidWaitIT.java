@@ -95,7 +95,7 @@ final class StopAmidWaitIT extends LeavingLeader {
         assertThat(journal.entries()).allMatch(thread -> thread.contains("seda://in"));
     }
 
-    /** camel-master interrupts the threads of the queue when the term ends. */
+    /** {@code master:} interrupts the threads of the queue when the term ends. */
     @Test
     void anItemThatWaitsBetweenTwoTermsIsDoneInTheSecond() throws Exception {
         a.withShortTtl();

@@ -40,7 +40,7 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
             return name().contains("FOLDER");
         }
 
-        /** camel-master interrupts a poller, and stops its steps, without waiting for its exchange. */
+        /** {@code master:} interrupts a poller, and stops its steps, without waiting for its exchange. */
         boolean isStoppedAtOnce() {
             return isLed() && this != QUEUE && this != KAFKA;
         }

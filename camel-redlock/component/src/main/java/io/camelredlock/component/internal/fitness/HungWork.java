@@ -41,7 +41,9 @@ final class HungWork {
     private final AtomicInteger closing = new AtomicInteger();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /** Create it before the listeners stop the routes, because camel-master then drops a consumer whose poll hangs. */
+    /**
+     * Create it before the listeners stop the routes, because {@code master:} then drops a consumer whose poll hangs.
+     */
     HungWork(FitnessPort election) {
         this.election = election;
         this.routes = election.routes();

@@ -14,7 +14,7 @@ import org.apache.camel.spi.InternalProcessor;
 import org.apache.camel.support.LifecycleStrategySupport;
 
 /**
- * Refuses the exchanges that the consumer of a plain {@code master:} route begins after its term. camel-master stops
+ * Refuses the exchanges that the consumer of a plain {@code master:} route begins after its term. The route stops
  * that consumer only when it hears of the loss, so a leader that wakes from a freeze could otherwise work beside the
  * next one. Thread-safe.
  *

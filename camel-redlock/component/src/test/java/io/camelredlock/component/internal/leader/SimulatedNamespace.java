@@ -58,7 +58,7 @@ public class SimulatedNamespace implements StateMachinePort {
         }
     }
 
-    /** camel-master stops the route at once. */
+    /** {@code master:} stops the route at once. */
     void lose() {
         lease = false;
         elected = false;
