@@ -144,7 +144,8 @@ class KeptLocksIT extends OneLockContext {
             call("plain");
         });
 
-        assertThat(valid).containsExactly(true, true, false, false);
+        assertThat(valid).containsExactly(true, true, true, false);
+        assertThat(leases).noneMatch(Lease::isValid);
         assertThat(leases.get(1)).isSameAs(leases.get(0));
     }
 
