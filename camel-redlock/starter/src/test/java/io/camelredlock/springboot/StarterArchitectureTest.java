@@ -37,13 +37,19 @@ final class StarterArchitectureTest {
         classes().should(HouseRules.formNoRing()).check(CLASSES);
     }
 
-    /** The starter reads an option with the component's parsers, so that it means the same on each runtime. */
+    /**
+     * The starter reads an option and joins a transaction as the component does, so that each means the same
+     * everywhere.
+     */
     @Test
-    void otherModulesShowOnlyTheirOptions() {
+    void otherModulesShowOnlyTheirOptionsAndTransactions() {
         noClasses()
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.camelredlock..internal..")
-                        .and(not(resideInAnyPackage(ROOT + "..", "io.camelredlock.component.internal.options"))))
+                        .and(not(resideInAnyPackage(
+                                ROOT + "..",
+                                "io.camelredlock.component.internal.options",
+                                "io.camelredlock.component.internal.transaction"))))
                 .check(CLASSES);
     }
 }

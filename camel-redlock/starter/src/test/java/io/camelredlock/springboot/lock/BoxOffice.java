@@ -10,21 +10,31 @@ import io.camelredlock.springboot.WithLock;
 import io.camelredlock.testkit.RedisNodes;
 import jakarta.persistence.Access;
 import jakarta.persistence.AccessType;
+import jakarta.persistence.AttributeConverter;
+import jakarta.persistence.CascadeType;
+import jakarta.persistence.Convert;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
+import jakarta.persistence.IdClass;
+import jakarta.persistence.ManyToOne;
+import jakarta.persistence.OneToMany;
 import jakarta.persistence.PreUpdate;
 import jakarta.persistence.Version;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -34,7 +44,9 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -108,11 +120,95 @@ final class BoxOffice implements AutoCloseable {
         int sold;
     }
 
+    /** A refresh of it cascades to its acts. */
+    @Entity(name = "Festival")
+    static class Festival {
+        @Id
+        String name;
+
+        int sold;
+        Instant opening;
+
+        @ManyToOne(fetch = FetchType.LAZY)
+        Concert finale;
+
+        @OneToMany(mappedBy = "festival", cascade = CascadeType.ALL)
+        List<Act> acts = new ArrayList<>();
+
+        void sell() {
+            sold++;
+        }
+    }
+
+    @Entity(name = "Act")
+    static class Act {
+        @Id
+        long id;
+
+        int fee;
+
+        @ManyToOne
+        Festival festival;
+    }
+
+    /** Hibernate takes it for changed all the time, because its motif has no {@code equals}. */
+    @Entity(name = "Poster")
+    static class Poster {
+        @Id
+        UUID id = UUID.randomUUID();
+
+        @Convert(converter = MotifAsText.class)
+        StringBuilder motif = new StringBuilder("stars");
+    }
+
+    @Entity(name = "Seat")
+    @IdClass(Place.class)
+    static class Seat {
+        @Id
+        long concert;
+
+        @Id
+        int number;
+
+        String guest = "";
+    }
+
+    record Place(long concert, int number) {}
+
+    static class MotifAsText implements AttributeConverter<StringBuilder, String> {
+        @Override
+        public String convertToDatabaseColumn(StringBuilder motif) {
+            return motif.toString();
+        }
+
+        @Override
+        public StringBuilder convertToEntityAttribute(String text) {
+            return new StringBuilder(text);
+        }
+    }
+
     static class Sales {
 
         @WithLock("concert-#{#id}")
         @Transactional
         public void sell(long id, Runnable work) {
+            work.run();
+        }
+
+        @WithLock("concert-#{#id}")
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        public void sellApart(long id, Runnable work) {
+            work.run();
+        }
+
+        @WithLock("season")
+        @Transactional
+        public void change(Object subject, Runnable work) {
+            work.run();
+        }
+
+        @WithLock("season")
+        public void look(Object subject, Runnable work) {
             work.run();
         }
 
@@ -138,8 +234,13 @@ final class BoxOffice implements AutoCloseable {
     static class Transactions {}
 
     BoxOffice() {
+        this(_ -> {});
+    }
+
+    BoxOffice(Consumer<HikariDataSource> settings) {
         pool.setJdbcUrl("jdbc:h2:mem:" + UUID.randomUUID() + ";LOCK_TIMEOUT=" + PATIENCE.toMillis());
         pool.setConnectionTimeout(PATIENCE.toMillis());
+        settings.accept(pool);
         factory = factory(pool, Map.of("hibernate.hbm2ddl.auto", "create"));
         entities = SharedEntityManagerCreator.createSharedEntityManager(factory);
         manager = new JpaTransactionManager(factory);
@@ -150,7 +251,10 @@ final class BoxOffice implements AutoCloseable {
         LocalContainerEntityManagerFactoryBean bean = new LocalContainerEntityManagerFactoryBean();
         bean.setDataSource(source);
         bean.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-        bean.setManagedTypes(PersistenceManagedTypes.of(Concert.class.getName(), Tour.class.getName()));
+        bean.setManagedTypes(PersistenceManagedTypes.of(
+                Stream.of(Concert.class, Tour.class, Festival.class, Act.class, Poster.class, Seat.class)
+                        .map(Class::getName)
+                        .toArray(String[]::new)));
         bean.setJpaPropertyMap(properties);
         bean.afterPropertiesSet();
         return bean.getObject();
@@ -161,10 +265,14 @@ final class BoxOffice implements AutoCloseable {
     }
 
     Sales newApplication() {
+        return newApplication(manager);
+    }
+
+    Sales newApplication(PlatformTransactionManager transactions) {
         AnnotationConfigApplicationContext spring = new AnnotationConfigApplicationContext();
         applications.add(spring);
         spring.getBeanFactory().registerSingleton("engine", redlock);
-        spring.getBeanFactory().registerSingleton("transactionManager", manager);
+        spring.getBeanFactory().registerSingleton("transactionManager", transactions);
         spring.register(Transactions.class, Sales.class);
         spring.register(ClassUtils.resolveClassName(
                 "io.camelredlock.springboot.internal.lock.WithLockAutoConfiguration", null));

@@ -10,6 +10,7 @@ import io.camelredlock.springboot.lock.BoxOffice.Sales;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,17 +34,20 @@ final class LossDuringFlushIT {
 
     private final BoxOffice office = new BoxOffice();
     private final Sales sales = office.newApplication();
+    private final Shop shop = new Shop(office.nodes, List.of());
     private long id;
 
     @BeforeEach
     void open() {
-        BoxOffice.until(office.redlock::hasQuorum);
+        BoxOffice.until(() -> office.redlock.hasQuorum() && shop.redlock.hasQuorum());
         id = office.newConcert();
     }
 
     @AfterAll
     void close() {
-        office.close();
+        try (office) {
+            shop.close();
+        }
     }
 
     private void sell() {
@@ -62,6 +66,7 @@ final class LossDuringFlushIT {
                     .isEmpty());
             office.redlock.beforeCheckpoint();
             office.redlock.afterRestore();
+            shop.loseLocks();
             report.rollback();
             return call;
         }
@@ -80,6 +85,16 @@ final class LossDuringFlushIT {
     @Test
     void theCallersTransactionRollsBackWithTheLossAsItsCause() throws SQLException {
         CompletableFuture<?> call = loseTheLockDuringTheFlushOf(() -> office.inTransaction(this::sell));
+
+        assertThatThrownBy(call::join).hasRootCauseExactlyInstanceOf(LeaseLostException.class);
+        assertThat(office.sold(id)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"use", "lock", "once", "step", "policy"})
+    void everyOtherWayToLockRollsBackToo(String way) throws SQLException {
+        CompletableFuture<?> call = loseTheLockDuringTheFlushOf(() -> office.inTransaction(
+                () -> shop.under(way, "concert" + id, () -> office.find(id).sell())));
 
         assertThatThrownBy(call::join).hasRootCauseExactlyInstanceOf(LeaseLostException.class);
         assertThat(office.sold(id)).isZero();

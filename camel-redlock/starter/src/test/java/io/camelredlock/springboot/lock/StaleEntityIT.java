@@ -23,7 +23,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
-/** A method that changes an entity from before its lock is warned of, and no similar, correct method is. */
+/**
+ * A method that changes an entity from before its lock, which no argument names, is warned of. No correct method is.
+ */
 @Tag("slow")
 @Tag("camel-contract")
 @Isolated
@@ -32,6 +34,9 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 final class StaleEntityIT {
 
     private static final String WARNING = "has changed an entity that was loaded before the lock";
+
+    /** An argument that is neither an entity nor its id. */
+    private static final Object FORM = new Object();
 
     private final BoxOffice office = new BoxOffice();
     private Sales sales;
@@ -57,6 +62,10 @@ final class StaleEntityIT {
         sales.sell(id, () -> office.find(id).sell());
     }
 
+    private void sellUnnamed() {
+        sales.change(FORM, () -> office.find(id).sell());
+    }
+
     private void sellElsewhere() {
         Shop.elsewhere(this::sell).join();
     }
@@ -74,14 +83,14 @@ final class StaleEntityIT {
     void theFirstCallWarnsWithoutContentionAndLeavesTheEntityAlone(String caller, CapturedOutput log) {
         in(caller, () -> {
             office.find(id);
-            sell();
+            sellUnnamed();
         });
-        assertThat(log).containsOnlyOnce(WARNING).contains("@WithLock on", "Sales.sell", "BoxOffice$Concert");
+        assertThat(log).containsOnlyOnce(WARNING).contains("@WithLock on", "Sales.change", "BoxOffice$Concert");
 
         in(caller, () -> {
             Concert early = office.find(id);
             sellElsewhere();
-            sell();
+            sellUnnamed();
             assertThat(office.entities.contains(early)).isTrue();
         });
         assertThat(office.sold(id)).as("one of three sales is lost").isEqualTo(2);
@@ -96,16 +105,17 @@ final class StaleEntityIT {
             Concert early = office.find(id);
             Hibernate.initialize(early.guests);
             switch (form) {
-                case "embedded" -> sales.sell(id, () -> early.hall.seats++);
+                case "embedded" -> sales.change(FORM, () -> early.hall.seats++);
+                // Even an argument does not help, because the entity's row does not show its collections.
                 case "collection" -> sales.sell(id, () -> early.guests.add("Ada"));
-                case "ownTransaction" -> sales.locked(id, () -> office.inTransaction(early::sell));
+                case "ownTransaction" -> sales.look(FORM, () -> office.inTransaction(early::sell));
                 case "otherLock" -> sales.sell(office.newId(), this::sell);
                 case "secondCall" -> {
-                    sales.sell(id, () -> {});
-                    sell();
+                    sales.change(FORM, () -> {});
+                    sellUnnamed();
                 }
                 default ->
-                    sales.sell(id, () -> {
+                    sales.change(FORM, () -> {
                         early.sell();
                         office.entities.flush();
                         if (form.equals("cleared")) {
@@ -130,12 +140,28 @@ final class StaleEntityIT {
         in(caller, () -> {
             office.find(id);
             sellElsewhere();
-            sales.sell(id, () -> {
+            sales.change(FORM, () -> {
                 office.entities.refresh(office.find(id));
                 office.find(id).sell();
             });
         });
         assertThat(office.sold(id)).isEqualTo(4);
+        assertThat(log).doesNotContain(WARNING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request", "transaction"})
+    void anEntityThatAnArgumentNamesIsLeftOut(String caller, CapturedOutput log) {
+        in(caller, () -> {
+            office.find(id);
+            sell();
+            sell();
+        });
+        in(caller, () -> {
+            office.find(id);
+            sellElsewhere();
+            sell();
+        });
         assertThat(log).doesNotContain(WARNING);
     }
 
@@ -209,15 +235,15 @@ final class StaleEntityIT {
     void anEntityThatWasLoadedUnderTheSameLockIsLeftOut(CapturedOutput log) {
         Runnable loadAndSell = () -> {
             office.find(id);
-            sell();
+            sellUnnamed();
         };
-        sales.sell(id, loadAndSell);
+        sales.change(FORM, loadAndSell);
         office.inTransaction(() -> {
-            sell();
-            sell();
+            sellUnnamed();
+            sellUnnamed();
         });
         office.inRequest(() ->
-                Shop.unchecked(() -> office.redlock.use(office.redlock.request("concert-" + id), (lease, signal) -> {
+                Shop.unchecked(() -> office.redlock.use(office.redlock.request("season"), (lease, signal) -> {
                     loadAndSell.run();
                     return true;
                 })));

@@ -35,7 +35,7 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.util.ClassUtils;
 
-/** The start warns of an annotation that is unlikely to do what its author means, and its advice works. */
+/** The start accepts the annotations that work, and its advice on the others works. */
 @Tag("slow")
 @Tag("camel-contract")
 @Isolated
@@ -50,26 +50,15 @@ final class StartWarningsIT {
     private List<String> warnings;
 
     static class Names {
-        @WithLock("'cake:' + #id")
-        void joined(long id) {}
-
-        @WithLock("cake-#id")
-        void bare(long id) {}
-
-        @WithLock("cake:{#p0}")
-        void braces(long id) {}
-
-        @WithLock("shop-#{#shop}-#cake.id")
-        void half(long shop, Object cake) {}
-
         @WithLock(
-                value = {"#{'cake:' + #id}", "cake-#{#id}", "cake#2", "channel-#idle", "{cakes}:#{#id}"},
+                value = {"#{'cake:' + #id}", "cake-#{#id}", "cake#2", "channel-#{'#'}idle", "{cakes}:#{#id}"},
                 timeout = "0",
                 ttl = "5000ms",
                 maxHold = "PT1M")
         void right(long id) {
             assertThat(CurrentLock.get().fencingToken("cake:" + id)).isPositive();
             assertThat(CurrentLock.get().fencingToken("cake-" + id)).isPositive();
+            assertThat(CurrentLock.get().fencingToken("channel-#idle")).isPositive();
         }
     }
 
@@ -155,21 +144,6 @@ final class StartWarningsIT {
     @AfterAll
     void stop() {
         nodes.close();
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            joined | "'cake:' + #id"          | Write "#{'cake:' + #id}"
-            bare   | "cake-#id"               | Write "cake-#{#id}"
-            braces | "cake:{#p0}"             | Write "cake:#{#p0}"
-            half   | "shop-#{#shop}-#cake.id" | Write "shop-#{#shop}-#{#cake.id}"
-            """)
-    void aDoubtfulTextIsQuotedOnceWithItsCure(String method, String quote, String cure) {
-        assertThat(warnings)
-                .filteredOn(line -> line.contains(quote))
-                .singleElement()
-                .asString()
-                .contains("Names." + method + ":", cure);
     }
 
     @Test

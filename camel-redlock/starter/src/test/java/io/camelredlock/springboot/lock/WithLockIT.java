@@ -208,6 +208,20 @@ final class WithLockIT extends OneShop {
     }
 
     @Test
+    void theCallersCommitChecksTheLockAfterTheCallbacksOfTheMethod() {
+        TransactionSynchronization losing = new TransactionSynchronization() {
+            @Override
+            public void beforeCommit(boolean readOnly) {
+                shop.write(a);
+                shop.loseLocks();
+            }
+        };
+
+        assertRolledBack(() -> shop.inTransaction(
+                () -> shop.orders.locked(a, () -> TransactionSynchronizationManager.registerSynchronization(losing))));
+    }
+
+    @Test
     void aLossAfterTheMethodRollsBackTheCaller() {
         assertRolledBack(() -> shop.inTransaction(() -> {
             shop.orders.locked(a, () -> shop.write(a));

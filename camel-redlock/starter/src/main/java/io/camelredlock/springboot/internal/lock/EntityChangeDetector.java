@@ -5,13 +5,14 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.Status;
-import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.EmbeddedComponentType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -53,16 +54,22 @@ final class EntityChangeDetector implements LoadedEntity {
      */
     static Optional<LoadedEntity> ifUnprotected(PersistenceContext context, @Nullable Object entity) {
         EntityEntry entry = entity == null ? null : context.getEntry(entity);
-        if (entity == null || entry == null || entry.getStatus() != Status.MANAGED || entry.getLoadedState() == null) {
-            return Optional.empty();
-        }
-        EntityPersister persister = entry.getPersister();
-        boolean isProtected = !entry.isExistsInDatabase()
-                || !Hibernate.isInitialized(entity)
-                || persister.isVersioned()
-                || persister.optimisticLockStyle().isAllOrDirty()
-                || entry.getLockMode().greaterThan(LockMode.READ);
-        return isProtected ? Optional.empty() : Optional.of(new EntityChangeDetector(context, entity, entry));
+        return entity != null
+                        && entry != null
+                        && canOverwrite(entity, entry)
+                        && !entry.getLockMode().greaterThan(LockMode.READ)
+                ? Optional.of(new EntityChangeDetector(context, entity, entry))
+                : Optional.empty();
+    }
+
+    /** Whether the entity has been loaded, and its flush would replace a newer row without a sign. */
+    static boolean canOverwrite(Object entity, EntityEntry entry) {
+        return entry.getStatus() == Status.MANAGED
+                && entry.getLoadedState() != null
+                && entry.isExistsInDatabase()
+                && Hibernate.isInitialized(entity)
+                && !entry.getPersister().isVersioned()
+                && !entry.getPersister().optimisticLockStyle().isAllOrDirty();
     }
 
     @Override
@@ -77,7 +84,7 @@ final class EntityChangeDetector implements LoadedEntity {
 
     @Override
     @SuppressWarnings("ReferenceEquality")
-    public boolean hasChanged() {
+    public boolean hasChangedColumn() {
         Object[] written = entry.getLoadedState();
         if (written != null && written != loaded) {
             // If the caller's own changes caused the flush, callbacks such as @PreUpdate may have made the others.
@@ -86,29 +93,37 @@ final class EntityChangeDetector implements LoadedEntity {
         if (!entry.equals(context.getEntry(entity))) {
             return false;
         }
-        Object[] values = entry.getPersister().getValues(entity);
-        BitSet changed = differences(values);
+        BitSet changed = differences(entry.getPersister().getValues(entity));
         changed.andNot(changedEarlier);
-        for (int i = 0; i < values.length; i++) {
-            if (sizes[i] != NOT_LOADED && sizes[i] != size(values[i])) {
-                changed.set(i);
-            }
-        }
         return !changed.isEmpty();
     }
 
+    @Override
+    public boolean hasChangedCollection() {
+        if (!entry.equals(context.getEntry(entity))) {
+            return false;
+        }
+        Object[] values = entry.getPersister().getValues(entity);
+        return IntStream.range(0, sizes.length).anyMatch(i -> sizes[i] != NOT_LOADED && sizes[i] != size(values[i]));
+    }
+
+    private BitSet differences(Object[] values) {
+        return differences(entry.getPersister().getPropertyTypes(), loaded, values);
+    }
+
     /**
-     * Hibernate's own search for dirty properties may query the database, or refuse a reference to an unsaved entity.
+     * Returns the changed properties, without collections. Hibernate's own search for them may query the database, or
+     * refuse a reference to an unsaved entity.
      */
     @SuppressWarnings("ReferenceEquality")
-    private BitSet differences(Object[] values) {
-        Type[] types = entry.getPersister().getPropertyTypes();
+    static BitSet differences(Type[] types, Object[] loaded, Object[] values) {
         BitSet differences = new BitSet();
         for (int i = 0; i < values.length; i++) {
             if (values[i] != loaded[i]
                     && !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(values[i])
                     && !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(loaded[i])
                     && !types[i].isCollectionType()
+                    && !(types[i] instanceof EmbeddedComponentType) // Hibernate makes one up for an @IdClass.
                     && !types[i].isSame(loaded[i], values[i])) {
                 differences.set(i);
             }

@@ -9,6 +9,9 @@ interface LoadedEntity {
     /** Identifies this load of the entity. It stays the same object until the application loads the entity anew. */
     Object load();
 
-    /** Returns whether the application has changed the entity since we looked, without refreshing it first. */
-    boolean hasChanged();
+    /** Returns whether the application has changed a column since we looked, without refreshing the entity first. */
+    boolean hasChangedColumn();
+
+    /** Returns the same for the size of a collection that was loaded when we looked. */
+    boolean hasChangedCollection();
 }

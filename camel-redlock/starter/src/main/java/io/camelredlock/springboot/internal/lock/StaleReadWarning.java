@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
+import io.camelredlock.component.internal.transaction.SpringTransactions;
+import io.camelredlock.component.internal.transaction.WatchedTransaction;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.spi.LeaseReport;
@@ -9,17 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.core.Ordered;
 
 /**
  * Warns of a method that has its lock, and yet changes an entity from before the lock. Thread-safe.
  *
  * <p>Hibernate's session returns an entity as it first loaded it. A call looks at the session before it enters its
  * lock, and judges when the method returns, on the caller's thread. What was read under a lease that the call only
- * re-enters is current.
+ * re-enters is current, and so is a row that {@link EntityReload} has compared.
  */
 final class StaleReadWarning {
 
@@ -41,12 +43,12 @@ final class StaleReadWarning {
     /** The entities that a call has seen before its lock. */
     interface Look {
 
-        /** Returns the check for the moment when the method returns. */
-        Runnable entered(List<Lease> leases);
+        /** Returns the check for the moment when the method returns. It takes the loads whose rows were compared. */
+        Consumer<Set<Object>> entered(List<Lease> leases);
     }
 
     Look look(LockedMethod method, Redlock engine) {
-        Look nothing = leases -> () -> {};
+        Look nothing = _ -> _ -> {};
         if (method.permits() > 1 || engine.leases() > MOST_LEASES) {
             return nothing;
         }
@@ -63,25 +65,25 @@ final class StaleReadWarning {
                 : afterReentry(method, leases.get(0), entities);
     }
 
-    private Runnable afterAcquisition(LockedMethod method, Lease lease, List<LoadedEntity> entities) {
-        if (LocksOfCall.isInTransaction()) {
+    private Consumer<Set<Object>> afterAcquisition(LockedMethod method, Lease lease, List<LoadedEntity> entities) {
+        WatchedTransaction transaction = SpringTransactions.current();
+        if (transaction != null) {
             loadsBefore.put(lease, entities.stream().map(LoadedEntity::load).collect(Collectors.toSet()));
-            new TransactionParticipant(Ordered.LOWEST_PRECEDENCE, null, committed -> loadsBefore.remove(lease))
-                    .register();
+            transaction.whenLocksEnd(() -> loadsBefore.remove(lease));
         }
-        return () -> warnOfChanged(method, entities);
+        return compared -> warnOfChanged(method, entities, compared);
     }
 
-    private Runnable afterReentry(LockedMethod method, Lease lease, List<LoadedEntity> entities) {
+    private Consumer<Set<Object>> afterReentry(LockedMethod method, Lease lease, List<LoadedEntity> entities) {
         Set<Object> loads = loadsBefore.getOrDefault(lease, Set.of());
         List<LoadedEntity> older = entities.stream()
                 .filter(entity -> loads.contains(entity.load()))
                 .toList();
-        return () -> warnOfChanged(method, older);
+        return compared -> warnOfChanged(method, older, compared);
     }
 
-    private void warnOfChanged(LockedMethod method, List<LoadedEntity> entities) {
-        List<String> changed = ThreadDatabaseResources.namesOfChanged(entities);
+    private void warnOfChanged(LockedMethod method, List<LoadedEntity> entities, Set<Object> compared) {
+        List<String> changed = ThreadDatabaseResources.namesOfChanged(entities, compared);
         if (!changed.isEmpty() && warnedOfEntities.add(method)) {
             LOG.warn(
                     "{} has changed an entity that was loaded before the lock: {}. Hibernate returns such an entity as it first loaded"
