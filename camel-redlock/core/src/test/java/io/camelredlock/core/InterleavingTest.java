@@ -87,17 +87,17 @@ class InterleavingTest {
 
     @Test
     void aRefusalCountsBeforeItsCallerSeesIt() {
-        visit("refusalAndSetback");
+        visit("refusalAndTick");
     }
 
     @Test
     void aCallThatItsCallerGivesUpCountsAtOnce() {
-        visit("givingUpAndSetback");
+        visit("givingUpAndTick");
     }
 
     @Test
     void anExpiryCountsBeforeItsHolderSeesIt() {
-        visit("expiryAndSetback");
+        visit("expiryAndTick");
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LossReasons;
+import io.camelredlock.core.spi.ThreadLocks.TickEntry;
+import io.camelredlock.core.spi.TickPatience;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.interleaving.Interleavings;
 import java.time.Duration;
@@ -62,47 +64,59 @@ final class LeaseScenes {
         };
     }
 
-    static Runnable refusalAndSetback(Interleavings threads) {
+    static Runnable refusalAndTick(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         Redlock redlock = engine.redlock();
-        engine.hold();
+        Lease held = engine.hold();
         List<Boolean> seen = new ArrayList<>();
         List<CompletableFuture<?>> calls = new ArrayList<>();
         LeaseRequest request = redlock.request("orders").timeout(Duration.ZERO);
         threads.begin();
-        threads.give(
-                "job",
-                () -> calls.add(redlock.acquireAsync(request)
-                        .thenRun(() -> seen.add(redlock.threadLocks().hasSetbackSince(0)))));
-        return () -> assertThat(seen).containsExactly(true);
+        threads.give("job", () -> {
+            TickEntry tick = enterTick(redlock, held);
+            calls.add(redlock.acquireAsync(request).thenRun(() -> seen.add(tick.hasFailedCall())));
+        });
+        return () -> {
+            calls.forEach(CompletableFuture::resultNow);
+            assertThat(seen).containsExactly(true);
+        };
     }
 
-    static Runnable givingUpAndSetback(Interleavings threads) {
+    static Runnable givingUpAndTick(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
         Redlock redlock = engine.redlock();
-        engine.hold();
+        Lease held = engine.hold();
         List<CompletableFuture<Boolean>> seen = new ArrayList<>();
         LeaseRequest request = redlock.request("orders").timeout(SteppedEngine.TTL);
         threads.begin();
         threads.give("job", () -> {
+            TickEntry tick = enterTick(redlock, held);
             CompletableFuture<?> call = redlock.acquireAsync(request);
-            seen.add(call.handle((_, _) -> redlock.threadLocks().hasSetbackSince(0)));
+            seen.add(call.handle((_, _) -> tick.hasFailedCall()));
             call.completeExceptionally(new TimeoutException()); // as orTimeout does
         });
         return () -> assertThat(seen).map(CompletableFuture::resultNow).containsExactly(true);
     }
 
-    static Runnable expiryAndSetback(Interleavings threads) {
+    static Runnable expiryAndTick(Interleavings threads) {
         SteppedEngine engine = new SteppedEngine(threads);
-        HeldLease lease = engine.hold();
+        Lease lease = engine.hold();
         List<Boolean> seen = new ArrayList<>();
+        TickEntry tick = enterTick(engine.redlock(), lease);
+        try (tick) {
+            engine.redlock().threadLocks().noteCall(CompletableFuture.completedFuture(Optional.of(lease)));
+        }
         threads.begin();
         engine.pass(SteppedEngine.TTL);
         threads.give("job", () -> {
             assertThat(lease.isValid()).isFalse();
-            seen.add(engine.redlock().threadLocks().hasSetbackSince(0));
+            seen.add(tick.hasFailedCall());
         });
         return () -> assertThat(seen).containsExactly(true);
+    }
+
+    private static TickEntry enterTick(Redlock redlock, Lease lease) {
+        return redlock.threadLocks().enterTick(lease, new TickPatience("job", () -> Duration.ZERO, () -> true));
     }
 
     static Runnable extensionAndRelease(Interleavings threads) {

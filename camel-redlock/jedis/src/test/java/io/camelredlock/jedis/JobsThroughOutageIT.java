@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.core.recipes.JobStatus.Event;
 import io.camelredlock.core.recipes.JobStatus.Outcome;
+import io.camelredlock.core.recipes.Once;
 import io.camelredlock.core.recipes.Schedule;
 import io.camelredlock.core.recipes.ScheduledJob;
 import io.camelredlock.jedis.fixture.Engines;
@@ -93,7 +96,9 @@ final class JobsThroughOutageIT {
     enum Sign {
         LOSS,
         LEASE,
-        FAILED_LOCK_CALL
+        FAILED_LOCK_CALL,
+        UNREAD_KEY,
+        LOSS_IN_OWN_LOCK
     }
 
     @ParameterizedTest
@@ -101,26 +106,46 @@ final class JobsThroughOutageIT {
     @Tag("slow")
     void aTaskThatMayHaveStoppedEarlyIsRepeated(Sign sign) {
         Member first = new Member("first");
-        first.work(run -> {
+        LeaseRequest own = first.engine.request("report");
+        first.watch().job.run(tick, threads, run -> {
+            notes.add("first begins");
+            if (sign == Sign.LOSS_IN_OWN_LOCK) {
+                assertThatThrownBy(() -> first.engine.use(own, (_, _) -> awaitOutage()))
+                        .isInstanceOf(LeaseLostException.class);
+            }
+            awaitOutage();
             switch (sign) {
                 case LOSS -> run.loss();
                 case LEASE -> run.lease();
-                case FAILED_LOCK_CALL -> {}
+                case FAILED_LOCK_CALL ->
+                    assertThatThrownBy(() -> first.engine.tryAcquire("customer"))
+                            .isInstanceOf(RedlockException.class);
+                case UNREAD_KEY ->
+                    assertThatThrownBy(() -> new Once(first.engine, "mails").isDone("ann"))
+                            .isInstanceOf(RedlockException.class);
+                case LOSS_IN_OWN_LOCK -> {}
             }
+            notes.add("first ends");
         });
+        await().until(() -> notes.remove("waits"));
+        Lease lease = first.engine.admin().leases().get(0).lease();
         nodes.get(0).kill();
-        await().until(() -> first.lease().loss().isPresent());
-        if (sign == Sign.FAILED_LOCK_CALL) {
-            assertThatThrownBy(() -> first.engine.acquire(
-                            first.engine.request("customer").timeout(Duration.ZERO)))
-                    .isInstanceOf(RedlockException.class);
-        }
-        nodes.get(0).restartEmpty();
-
+        await().until(() -> lease.loss().isPresent());
         mayEnd.countDown();
+        await().until(() -> notes.contains("first ends"));
+
+        nodes.get(0).restartEmpty();
 
         first.awaitOutcome(Outcome.SUCCEEDED);
         assertThat(notes).containsExactly("first begins", "first ends", "first begins", "first ends");
+    }
+
+    private boolean awaitOutage() throws InterruptedException {
+        if (mayEnd.getCount() > 0) {
+            notes.add("waits");
+        }
+        mayEnd.await();
+        return true;
     }
 
     @Test

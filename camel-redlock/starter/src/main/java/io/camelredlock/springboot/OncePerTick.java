@@ -9,11 +9,14 @@ import java.lang.annotation.Target;
 
 /**
  * Runs each tick of a {@code @Scheduled} method on one member, and repeats a run that was cut off. The method must
- * return void, and be neither private, final nor {@code @Async}. A call from your own code runs the method as it is.
+ * return void, and be neither private, final nor {@code @Async}.
+ *
+ * <p>A call from another bean is no tick, but waits for the job's lock as with {@link WithLock}. During the
+ * application's start and stop it takes no lock, unless a tick makes it.
  *
  * <p>The method stays on its scheduler, and may have several cron schedules. {@link CurrentTick} tells it about its
  * run. A method that returns is done, even if an outage has ended its lock, unless {@code CurrentTick} has told it so
- * or a lock call of this member has failed meanwhile.
+ * or a lock call on its thread has failed.
  *
  * <p>One member writes this report each night. The application also needs {@code @EnableScheduling}.
  *

@@ -3,18 +3,19 @@ package io.camelredlock.core.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.core.model.BlockingCall;
+import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.recipes.JobStatus.Event;
 import io.camelredlock.core.recipes.JobStatus.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A task returns after an outage has ended its lease. Its tick is done, unless it may have left work undone. */
+@SuppressWarnings("FutureReturnValueIgnored") // The tasks swallow the failures of their calls.
 final class ReturningRunTest extends HourlyJobScene {
 
     enum OtherRun {
@@ -65,25 +66,97 @@ final class ReturningRunTest extends HourlyJobScene {
         assertThat(events).containsExactly(Event.FAILED);
     }
 
-    /** In neither case does an acquisition of the engine fail by itself. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aTaskThatGivesUpAWaitOrCannotReadAKeyIsCutOff(boolean waits) {
-        Member worker = new Member("worker");
-        Once mails = new Once(worker.engine, "mails");
+    /** The ways in which a lock call fails in an outage. */
+    enum Call {
+        IS_REFUSED,
+        IS_GIVEN_UP,
+        GETS_NO_PERMIT,
+        LOSES_ITS_LEASE
+    }
 
-        worker.work(List.of(), run -> {
-            worker.links.forEach(link -> link.down(true));
-            if (waits) {
-                worker.engine.acquireAsync(worker.engine.request("customer")).cancel(true);
-            } else {
-                cluster.awaitFailure(BlockingCall.begin(cluster.time(), () -> mails.isDone("ann")));
-            }
+    @ParameterizedTest
+    @EnumSource
+    void aFailedCallOfTheTasksThreadCutsItOff(Call call) {
+        Member worker = new Member("worker");
+
+        worker.work(List.of(), _ -> failInOutage(worker, call));
+        cluster.pass(MINUTE);
+
+        assertThat(events).containsExactly(Event.FAILED);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFailedCallOfAnotherThreadIsNoReasonToRepeat(Call call) {
+        Member worker = new Member("worker");
+
+        worker.work(
+                List.of(),
+                _ -> CompletableFuture.runAsync(() -> failInOutage(worker, call), Thread::startVirtualThread)
+                        .join());
+        cluster.pass(MINUTE);
+
+        assertThat(events).containsExactly(Event.RAN);
+    }
+
+    @Test
+    void aCallThatHasEndedWellIsNoReasonToRepeat() {
+        Member worker = new Member("worker");
+
+        worker.work(List.of(), _ -> {
+            cluster.await(cluster.await(worker.engine.acquireAsync(worker.engine.request("customer")))
+                    .orElseThrow()
+                    .releaseAsync());
             play(Outage.LONG_RESTART);
         });
         cluster.pass(MINUTE);
 
-        assertThat(events).containsExactly(Event.FAILED);
+        assertThat(events).containsExactly(Event.RAN);
+    }
+
+    /**
+     * A grant whose reply the outage has swallowed costs its name a takeover wait. A repeat that began within that wait
+     * would fail the same call again, and then count as done.
+     */
+    @Test
+    void theRepeatGetsTheLockWhoseGrantTheOutageHasSwallowed() {
+        Member worker = new Member("worker");
+        LeaseRequest customer = worker.engine.request("customer").timeout(SECOND);
+        worker.work(List.of(), _ -> {
+            worker.links.forEach(link -> link.loseReplies(true));
+            worker.engine.acquireAsync(customer);
+            cluster.pass(Duration.ofMillis(20));
+            assertThat(cluster.holders("customer")).isOne();
+            worker.links.forEach(link -> link.down(true));
+            cluster.pass(Duration.ofSeconds(15));
+            worker.links.forEach(link -> link.loseReplies(false));
+            worker.links.forEach(link -> link.down(false));
+            cluster.pass(SECOND);
+        });
+        cluster.pass(SECOND);
+
+        worker.work(
+                List.of(),
+                _ -> assertThat(cluster.await(worker.engine.acquireAsync(customer), MINUTE))
+                        .isPresent());
+        cluster.pass(MINUTE);
+
+        assertThat(events).containsExactly(Event.FAILED, Event.RAN);
+    }
+
+    private void failInOutage(Member worker, Call call) {
+        LeaseRequest request = worker.engine.request("customer").timeout(SECOND);
+        if (call == Call.LOSES_ITS_LEASE) {
+            assertThat(cluster.await(worker.engine.acquireAsync(request))).isPresent();
+        }
+        worker.links.forEach(link -> link.down(true));
+        switch (call) {
+            case IS_REFUSED -> worker.engine.acquireAsync(request);
+            case IS_GIVEN_UP -> worker.engine.acquireAsync(request).cancel(true);
+            case GETS_NO_PERMIT -> new Permits(worker.engine, 2).acquireAsync(request, Runnable::run);
+            case LOSES_ITS_LEASE -> {}
+        }
+        play(Outage.LONG_RESTART);
     }
 
     @ParameterizedTest

@@ -142,7 +142,7 @@ final class DeclaredMethodsIT {
 
     @ParameterizedTest
     @ValueSource(classes = {JobMembers.Application.class, WithOwnProcessor.class})
-    void onlyTheSchedulersCallTakesTheLock(Class<?> scheduling) {
+    void onlyTheSchedulersCallIsATick(Class<?> scheduling) {
         members.start(List.of(
                         scheduling,
                         Never.class,

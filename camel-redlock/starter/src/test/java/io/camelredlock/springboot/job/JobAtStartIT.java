@@ -49,6 +49,11 @@ final class JobAtStartIT {
             note("apart");
         }
 
+        @EventListener(String.class)
+        @Scheduled(cron = "0 0 4 1 1 *")
+        @OncePerTick(value = "later", perBean = true)
+        public void later() {}
+
         @EventListener(ApplicationReadyEvent.class)
         public void onEveryMember() {
             apart();

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.springboot.CurrentLock;
 import io.camelredlock.springboot.CurrentTick;
 import io.camelredlock.springboot.OncePerTick;
 import io.camelredlock.springboot.WithLock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
 import org.apache.camel.CamelContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -23,10 +25,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/**
- * A job that asks for the lock of its own tick gets a warning, and the manual's two ways to start a job by hand get
- * none.
- */
+/** A job enters the lock of its own name, and the manual's two ways to start a job by hand hold that lock. */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 final class RunNowIT {
@@ -43,28 +42,25 @@ final class RunNowIT {
         @OncePerTick("annotated")
         @WithLock(value = "annotated", timeout = "0")
         public void annotated() {
-            note("ran");
+            note("annotated "
+                    + (CurrentLock.get().fencingToken() == CurrentTick.get().fencingToken()));
         }
 
         @Scheduled(fixedRate = 200)
         @OncePerTick("use")
         public void use() throws Exception {
-            note("use "
-                    + redlock.tryUse(redlock.request("use").timeout(Duration.ofMillis(10)), (lease, signal) -> true)
-                            .isPresent());
+            redlock.use(redlock.request("use", "another").timeout(Duration.ofSeconds(5)), (_, _) -> true);
+            note("use " + !CurrentTick.get().isLost());
         }
 
         @Scheduled(fixedRate = 200)
         @OncePerTick("lock")
         public void lock() {
-            note("lock " + redlock.lock("lock").tryLock());
-        }
-
-        @Scheduled(fixedRate = 200)
-        @OncePerTick("correct")
-        @WithLock("another")
-        public void correct() {
-            note("correct");
+            Lock lock = redlock.lock("lock");
+            if (lock.tryLock()) {
+                lock.unlock();
+                note("lock " + !CurrentTick.get().isLost());
+            }
         }
     }
 
@@ -96,23 +92,19 @@ final class RunNowIT {
             new RedlockAdmin(camel, null, user).runAgain("sales");
         }
 
-        @WithLock("sales")
         public void runNow() {
             report.write();
         }
     }
 
     @Test
-    void eachJobThatAsksForItsOwnLockGetsOneWarning(CapturedOutput log) {
+    void aJobEntersItsOwnLockAndKeepsItAfterwards(CapturedOutput log) {
         members.start(AskingJobs.class);
 
-        List.of("use false", "lock false", "correct").forEach(note -> members.awaitNotes(note, 2));
-        soon().until(() -> log.getAll().contains("LockTakenException"));
+        List.of("annotated", "use", "lock").forEach(note -> members.awaitNotes(note, 2));
 
-        assertThat(log.getAll().lines().filter(line -> line.contains("own lock")))
-                .map(line -> line.replaceFirst(".*The job \\[(\\w+)] asks .*runAgain.*", "$1"))
-                .containsExactlyInAnyOrder("annotated", "use", "lock");
-        assertThat(members.notes).doesNotContain("ran");
+        assertThat(members.notes).allMatch(note -> note.endsWith("true"));
+        assertThat(log).doesNotContain("own lock");
     }
 
     @Test

@@ -2,15 +2,19 @@
 package io.camelredlock.component.internal.hold;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.spi.TickPatience;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an exchange's lease stands for: a lock, a permit, a tick or a key of the repository. That decides what later
  * steps may do with it. For example, no step may release a tick or hand a permit over.
  *
  * @param names the names by which later steps find the lease
+ * @param patience how long the work of a tick waits for other locks; null for all other kinds
  */
-public record LockPurpose(Kind kind, List<String> names) {
+public record LockPurpose(
+        Kind kind, List<String> names, @Nullable TickPatience patience) {
 
     /** A lease of the idempotent repository. It has no name, so no step can re-enter or release it. */
     public static final LockPurpose GUARD = new LockPurpose(Kind.GUARD, List.of());
@@ -21,6 +25,10 @@ public record LockPurpose(Kind kind, List<String> names) {
         PERMIT,
         TICK,
         GUARD
+    }
+
+    public LockPurpose(Kind kind, List<String> names) {
+        this(kind, names, null);
     }
 
     public boolean isOfLockStep() {
