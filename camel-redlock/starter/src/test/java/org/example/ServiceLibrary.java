@@ -5,14 +5,11 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.testkit.RedisNode;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
 /** A library with a cluster service of its own. By its package, it comes after the starter and after Camel. */
-@AutoConfiguration(
-        beforeName = {
-            "org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration",
-            "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration"
-        })
+@AutoConfiguration(before = DataRedisAutoConfiguration.class)
 public class ServiceLibrary {
 
     @Bean(destroyMethod = "")

@@ -113,7 +113,6 @@ final class CamelBeansIT {
                 .withConfiguration(AutoConfigurations.of(
                         CamelAutoConfiguration.class,
                         RedlockClusterServiceAutoConfiguration.class,
-                        ServiceRegistrationAutoConfiguration.class,
                         RedlockBeanAutoConfiguration.class))
                 .withUserConfiguration(Extensions.class)
                 .withPropertyValues("camel.cluster.redlock.nodes=embedded")

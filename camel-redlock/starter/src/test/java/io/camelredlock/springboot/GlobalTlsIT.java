@@ -87,7 +87,6 @@ final class GlobalTlsIT {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         RedlockClusterServiceAutoConfiguration.class,
-                        ServiceRegistrationAutoConfiguration.class,
                         RedlockBeanAutoConfiguration.class,
                         CamelSSLAutoConfiguration.class,
                         CamelAutoConfiguration.class))
@@ -104,7 +103,6 @@ final class GlobalTlsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @Tag("after-camel-4.14")
     void underCamelMain(boolean global) throws IOException {
         Main main = new Main();
         Stream.of(service(global))
@@ -136,7 +134,6 @@ final class GlobalTlsIT {
         new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(
                         RedlockClusterServiceAutoConfiguration.class,
-                        ServiceRegistrationAutoConfiguration.class,
                         SslAutoConfiguration.class,
                         CamelAutoConfiguration.class))
                 .withPropertyValues(
@@ -162,7 +159,6 @@ final class GlobalTlsIT {
                 .withConfiguration(AutoConfigurations.of(
                         RedlockClusterServiceAutoConfiguration.class,
                         RedlockComponentAutoConfiguration.class,
-                        ServiceRegistrationAutoConfiguration.class,
                         CamelSSLAutoConfiguration.class,
                         CamelAutoConfiguration.class))
                 .withBean("names", HostnameVerifier.class, () -> (host, session) -> host.equals("localhost"))

@@ -115,7 +115,6 @@ final class NestedMastersIT {
     }
 
     @Test
-    @Tag("after-camel-4.14")
     void aNestedMemberCompetesOnlyWhileTheOldServiceElectsIt() throws IOException {
         startNested();
         awaitTicks();

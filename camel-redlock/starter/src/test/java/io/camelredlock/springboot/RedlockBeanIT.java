@@ -50,7 +50,6 @@ final class RedlockBeanIT {
                     TaskSchedulingAutoConfiguration.class,
                     RedlockClusterServiceAutoConfiguration.class,
                     RedlockComponentAutoConfiguration.class,
-                    ServiceRegistrationAutoConfiguration.class,
                     RedlockBeanAutoConfiguration.class))
             .withPropertyValues("REDIS_URL=" + url);
 

@@ -46,7 +46,6 @@ import org.springframework.core.io.support.PropertiesLoaderUtils;
  * again. A timer counts from 1 each time that it starts, so consecutive numbers from one member show that its route
  * never stopped. The cases mostly wait, so they run side by side.
  */
-@Tag("after-camel-4.14")
 @Tag("slow")
 @Tag("scenario")
 final class SurvivingFailOversIT {

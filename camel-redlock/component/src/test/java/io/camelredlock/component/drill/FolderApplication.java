@@ -4,9 +4,7 @@ package io.camelredlock.component.drill;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockLeadershipPolicy;
-import io.camelredlock.component.internal.camel.CamelVersionCheck;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.LeaderChangeDrill;
 import io.camelredlock.testkit.LeaderChangeDrill.Member;
@@ -18,8 +16,6 @@ import java.util.List;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.main.Main;
-import org.apache.camel.support.PropertyBindingSupport;
-import org.apache.camel.util.PropertiesHelper;
 
 /** A poller on Camel Main. Its settings, source and target are in one folder, so a member can have a JVM of its own. */
 final class FolderApplication {
@@ -49,23 +45,11 @@ final class FolderApplication {
         Main main = new Main();
         main.setPropertyPlaceholderLocations("file:" + folder.resolve("application.properties"));
         LeaderChangeDrill.properties(nodes).forEach(main::addOverrideProperty);
-        main.configure().addLambdaRouteBuilder(routes -> addServiceOnOldCamel(routes.getContext()));
         main.configure()
                 .addLambdaRouteBuilder(routes -> routes.from("master:inbox:file:" + folder + "/inbox?{{options}}")
                         .routePolicy(new RedlockLeadershipPolicy())
                         .process(exchange -> store(exchange, folder.resolve("stored"))));
         return main;
-    }
-
-    /** On Camel 4.14, properties alone create no cluster service. */
-    private static void addServiceOnOldCamel(CamelContext context) throws Exception {
-        if (CamelVersionCheck.isBefore(context.getVersion(), "4.18")) {
-            RedlockClusterService service = new RedlockClusterService();
-            var options = PropertiesHelper.extractProperties(
-                    context.getPropertiesComponent().loadPropertiesAsMap(), PREFIX, false);
-            PropertyBindingSupport.build().withMandatory(true).bind(context, service, options);
-            context.addService(service);
-        }
     }
 
     private static void store(Exchange exchange, Path target) throws Exception {

@@ -22,12 +22,10 @@ import org.apache.camel.Consumer;
 import org.apache.camel.Processor;
 import org.apache.camel.Producer;
 import org.apache.camel.ShutdownRoute;
-import org.apache.camel.Suspendable;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.component.kafka.KafkaComponent;
 import org.apache.camel.component.paho.mqtt5.PahoMqtt5Component;
-import org.apache.camel.component.quartz.QuartzConsumer;
 import org.apache.camel.support.DefaultEndpoint;
 import org.apache.camel.support.processor.idempotent.MemoryIdempotentRepository;
 import org.apache.camel.support.processor.state.MemoryStateRepository;
@@ -103,10 +101,7 @@ final class SourceFindingsTest extends RoutesAtRest {
                 }))
                 .filteredOn(found -> found.endsWith(":unsuspendable-consumer") || found.endsWith(":unchecked"))
                 .map(found -> found.split(":", 2)[0])
-                .isEqualTo(
-                        Suspendable.class.isAssignableFrom(QuartzConsumer.class)
-                                ? List.of("batch", "master", "policy", "unknown")
-                                : List.of("batch", "master", "policy", "quartz", "unknown"));
+                .containsExactly("batch", "master", "policy", "unknown");
         assertThat(cureOf("master"))
                 .contains("RedlockLeadershipPolicy with stopConsumerFirst", LeaderChangeDrill.class.getName());
         assertThat(cureOf("policy")).containsSubsequence("by master:", "stopConsumerFirst");
@@ -233,7 +228,6 @@ final class SourceFindingsTest extends RoutesAtRest {
                     led(r, "batches", "kafka:h" + off + "&batching=true");
                     led(r, "client-commits", "kafka:i" + off + "&additionalProperties.enable.auto.commit=true");
                 }))
-                .filteredOn(found -> !found.endsWith(":kafka-batch-on-old-camel"))
                 .containsExactly(
                         "master:kafka-forgets-position",
                         "policy:kafka-forgets-position",

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code master:} routes of two camel-main applications on replicated Redis, configured by properties alone. */
-@Tag("after-camel-4.14")
 @Tag("slow")
 @Tag("scenario")
 @Tag("smoke")

@@ -138,9 +138,7 @@ class ErrorInStepIT extends OneLockContext {
         locks.awaitFree("a");
     }
 
-    /** See src-docs/internals/shapes.md#a-recipients-failure-is-hidden. */
     @Test
-    @Tag("after-camel-4.14")
     void useOriginalStillKeepsTheMessageOfARecipientList() throws Exception {
         startRoutes(r -> {
             r.from("direct:in")

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.util.ClassUtils;
 
 /**
  * A placeholder that stays as text in a prefix, a cluster id or a job's name gets a warning, and the text stays in use.
@@ -22,10 +21,6 @@ import org.springframework.util.ClassUtils;
 @Tag("thorough")
 @ExtendWith(OutputCaptureExtension.class)
 final class PlaceholdersIT {
-
-    /** The security policy of Camel 4.22 resolves every property below "camel" at startup. */
-    private static final boolean CAMEL_RESOLVES_ALL =
-            ClassUtils.isPresent("org.apache.camel.spring.boot.security.CamelSecurityPolicyAutoConfiguration", null);
 
     static class Sound extends JobMembers.Noting {
 
@@ -62,15 +57,14 @@ final class PlaceholdersIT {
         assertRefusedInPrefixAndKeptInClusterId("{{stage}}", log);
     }
 
+    /** Camel's security policy resolves every property below "camel" at the start. */
     @Test
-    void warnsOfAnUnsetVariableUnlessCamelRefusesIt(CapturedOutput log) {
-        if (CAMEL_RESOLVES_ALL) {
-            try (JobMembers members = new JobMembers(1)) {
-                assertThatThrownBy(() -> start(members, "redlock-${UNSET_STAGE}:", "${UNSET_STAGE}"))
-                        .hasMessageContainingAll("CamelSecurityPolicyAutoConfiguration", "UNSET_STAGE");
-            }
-        } else {
-            assertRefusedInPrefixAndKeptInClusterId("${UNSET_STAGE}", log);
+    void anUnsetVariableFailsTheStart() {
+        try (JobMembers members = new JobMembers(1)) {
+            assertThatThrownBy(() -> start(members, "redlock-${UNSET_STAGE}:", "shop"))
+                    .hasMessageContaining("UNSET_STAGE");
+            assertThatThrownBy(() -> start(members, "redlock:", "${UNSET_STAGE}"))
+                    .hasMessageContainingAll("CamelSecurityPolicyAutoConfiguration", "UNSET_STAGE");
         }
     }
 

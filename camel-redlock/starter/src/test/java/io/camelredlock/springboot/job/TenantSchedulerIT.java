@@ -297,8 +297,7 @@ final class TenantSchedulerIT {
         for (int firings : List.of(2, 4, 6)) {
             soon().until(() ->
                     members.notes("fired").size() + members.notes("error").size() >= firings);
-            // Spring 6 knows the tasks by the proxy, and Spring 7 by its target.
-            scheduling.postProcessBeforeDestruction(bean, "hourly");
+            // Spring knows the tasks by the proxy's target.
             scheduling.postProcessBeforeDestruction(AopTestUtils.getUltimateTargetObject(bean), "hourly");
             scheduling.postProcessAfterInitialization(bean, "hourly");
         }

@@ -29,7 +29,6 @@ import org.apache.camel.builder.RouteBuilder;
 import org.awaitility.core.ConditionFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -146,8 +145,7 @@ final class Shop implements AutoCloseable {
         }
     }
 
-    /** Spring Boot 4 has the auto-configuration of transactions in a module that these tests lack. */
-    @ConditionalOnMissingClass("org.springframework.boot.autoconfigure.transaction.TransactionAutoConfiguration")
+    /** Turns transactions on as an application does that lacks Spring Boot's module for them. */
     @ConditionalOnProperty(name = "shop.transactions", matchIfMissing = true)
     @EnableTransactionManagement
     static class Transactions {}

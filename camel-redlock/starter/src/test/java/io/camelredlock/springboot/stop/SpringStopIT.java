@@ -11,6 +11,7 @@ import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
+import io.camelredlock.core.LockTakenException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
@@ -215,6 +216,8 @@ final class SpringStopIT {
                     });
                 } catch (LeaseLostException triesAgain) {
                     assertThat(triesAgain).hasMessageContaining("stopping");
+                } catch (LockTakenException standsBy) {
+                    assertThat(timeout).isZero();
                 }
             }
         });

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.camel;
 
 import static io.camelredlock.component.fixture.DeadNodes.dead;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.internal.options.CapturedLog;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("captures the log")
 final class CamelVersionCheckTest {
@@ -28,26 +30,16 @@ final class CamelVersionCheckTest {
 
     @ParameterizedTest
     @CsvSource({
-        "4.8.0, 0",
-        "4.22.99, 0",
+        "4.24.99, 0",
         "'', 0",
-        "4.23.0-SNAPSHOT, 1",
+        "4.25.0-SNAPSHOT, 1",
         "4.100.0, 1",
         "5.0.0.redhat-00001, 1",
-        "4.14.0, 1",
-        "4.14.1.redhat-00001, 1",
-        "4.14.2, 0",
-        "4.14.10, 0",
-        "4.15.0, 1",
-        "4.16.0, 0"
+        "4.18.0, 0",
+        "1.0.0, 0"
     })
-    void twoEnginesWarnOnceOfANewerMinorVersionAndOfOneThatHangs(String version, int warnings) throws Exception {
-        try (CamelContext context = new DefaultCamelContext() {
-            @Override
-            public String getVersion() {
-                return version;
-            }
-        }) {
+    void twoEnginesWarnOnceOfANewerMinorVersion(String version, int warnings) throws Exception {
+        try (CamelContext context = camel(version)) {
             for (String id : List.of("one", "two")) {
                 RedlockClusterService service = new RedlockClusterService();
                 service.setId(id);
@@ -59,8 +51,28 @@ final class CamelVersionCheckTest {
         }
 
         assertThat(log.text().lines())
-                .filteredOn(line -> line.matches(".*Camel " + version + " is (newer|not supported).*"))
+                .filteredOn(line -> line.matches(".*Camel " + version + " is newer.*"))
                 .hasSize(warnings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.22.4", "4.8.0", "4.14.1.redhat-00001", "4.17.0"})
+    void anOldReleaseFailsTheStartBeforeAnyEngineOpens(String version) {
+        assertThatThrownBy(() -> {
+                    try (CamelContext context = camel(version)) {
+                        context.start();
+                    }
+                })
+                .hasMessageContainingAll("found Camel " + version, "4.18", "4.22");
+    }
+
+    private static CamelContext camel(String version) {
+        return new DefaultCamelContext() {
+            @Override
+            public String getVersion() {
+                return version;
+            }
+        };
     }
 
     @Test

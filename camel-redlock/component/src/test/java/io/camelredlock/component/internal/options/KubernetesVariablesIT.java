@@ -16,7 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Camel Main reads the environment itself, so only another JVM shows what it makes of a variable. */
 @Tag("camel-contract")
-@Tag("after-camel-4.14")
 final class KubernetesVariablesIT {
 
     private static final List<String> SERVICES =

@@ -76,7 +76,6 @@ final class UnknownOptionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"camel.cluster.redlock.", "camel.component.redlock."})
-    @Tag("after-camel-4.14")
     void camelMainStopsAndNamesTheNearestOption(String prefix) {
         Main main = new Main();
         main.addInitialProperty(prefix + "nodes", dead(1));

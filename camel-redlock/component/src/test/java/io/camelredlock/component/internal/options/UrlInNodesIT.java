@@ -127,7 +127,6 @@ final class UrlInNodesIT {
 
     @ParameterizedTest
     @CsvSource({"camel.cluster.redlock.nodes", "camel.component.redlock.nodes"})
-    @Tag("after-camel-4.14")
     void theStartupSummaryOfCamelMainMasksTheUrl(String key) {
         Main main = new Main();
         String url = url("app:" + PASSWORD + "@");

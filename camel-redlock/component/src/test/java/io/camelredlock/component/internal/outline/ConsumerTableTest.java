@@ -149,7 +149,7 @@ class ConsumerTableTest {
     @Test
     void aJtaManagerAloneLeavesAMessageInDoubt() {
         Map<String, Object> given = Map.of("transactionManager", new JtaTransactionManager());
-        ConsumerRow row = new ConsumerRow("jms:a", "4.18.0", given::get);
+        ConsumerRow row = new ConsumerRow("jms:a", given::get);
         Objects.requireNonNull(ConsumerTable.ROWS.get("jms")).accept(row);
 
         assertThat(row.profile().redelivery()).isEqualTo(Redelivery.POSSIBLE);
@@ -157,19 +157,9 @@ class ConsumerTableTest {
 
     private static ConsumerProfile profileOf(String uri) throws Exception {
         Map<String, Object> given = URISupport.parseQuery(StringHelper.after(uri, "?", ""));
-        ConsumerRow row = new ConsumerRow(uri, "4.18.0", name -> given.getOrDefault(name, defaultOf(uri, name)));
+        ConsumerRow row = new ConsumerRow(uri, name -> given.getOrDefault(name, defaultOf(uri, name)));
         Objects.requireNonNull(ConsumerTable.ROWS.get(kindOf(uri))).accept(row);
         return row.profile();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"4.14.1, true", "4.15.0, false", "null, false"})
-    void anOldCamelSkipsAFailedKafkaBatchDespiteAllOptions(String camel, boolean skips) {
-        Map<String, Object> given = Map.of("batching", true, "breakOnFirstError", true, "autoCommitEnable", false);
-        ConsumerRow row = new ConsumerRow("kafka:a", camel, given::get);
-        Objects.requireNonNull(ConsumerTable.ROWS.get("kafka")).accept(row);
-
-        assertThat(row.profile().lossWhilePaused().isPresent()).isEqualTo(skips);
     }
 
     @ParameterizedTest
@@ -224,7 +214,7 @@ class ConsumerTableTest {
     void ourRepositoryFreesAFileWhoseLeaseIsLostWhateverTheOptionsSay() {
         Map<String, Object> given = new HashMap<>(Map.of("readLock", "idempotent", "readLockRemoveOnRollback", false));
         given.put("idempotentRepository", new RedlockIdempotentRepository("files"));
-        ConsumerRow row = new ConsumerRow("file:a", "4.18.0", given::get);
+        ConsumerRow row = new ConsumerRow("file:a", given::get);
         Objects.requireNonNull(ConsumerTable.ROWS.get("file")).accept(row);
 
         assertThat(row.profile().losses()).isEmpty();
@@ -250,11 +240,6 @@ class ConsumerTableTest {
     }
 
     private static @Nullable Object defaultOf(String uri, String name) {
-        if (uri.startsWith("paho:")
-                && name.equals("manualAcksEnabled")
-                && CATALOG.getCatalogVersion().startsWith("4.14.")) {
-            return null; // That release lacks the option, so the row warns of every such consumer.
-        }
         if ((uri.startsWith("jms:") && name.equals("acknowledgementMode")) || name.equals("disconnect")) {
             return null; // The first is no option of a URI, and only remote folders have the second. SourceFindingsTest
             // pins both.

@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cluster services that camel-main applications describe without code. */
 @Isolated("sets system properties")
-@Tag("after-camel-4.14")
 final class PropertiesAndEnvironmentTest {
 
     @RegisterExtension
