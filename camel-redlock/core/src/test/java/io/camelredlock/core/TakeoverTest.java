@@ -96,16 +96,19 @@ class TakeoverTest {
     }
 
     @Test
-    void aWaitBeyondTheTimeoutIsRefused() {
+    void aWaitBeyondTheTimeoutIsRefusedOnlyWhenThatHasPassed() {
         forget(0, 1, 2);
+        CompletableFuture<Optional<Lease>> waiting = contend(b, Duration.ofSeconds(2));
+        cluster.pass(Duration.ofMillis(1_990));
+        assertThat(waiting).isNotDone();
 
-        Throwable failure = cluster.awaitFailure(contend(b, Duration.ofSeconds(2)));
+        Throwable failure = cluster.awaitFailure(waiting);
         cluster.pass(Duration.ofMillis(10));
 
         assertThat(failure)
                 .isInstanceOfSatisfying(
                         TakeoverPendingException.class,
-                        pending -> assertThat(pending.remaining()).isBetween(WAIT.minusMillis(10), WAIT))
+                        pending -> assertThat(pending.remaining()).isBetween(WAIT.minusMillis(2_010), WAIT.minusMillis(1_500)))
                 .hasMessageContaining("Nodes node-1, node-2: Redis is new");
         assertThat(keys()).isZero();
     }

@@ -555,13 +555,13 @@ class RollCallTest {
     }
 
     @Test
-    void callerWaitsForARunningRollCallButNotForALongerFallBack() {
+    void callerGivesUpOnALongerFallBackOnlyAtItsTimeout() {
         on(Kind.ADDRESS);
         Contender member = besideGhost();
         failOver(member);
         CompletableFuture<Optional<Lease>> lease =
                 member.engine().acquireAsync(member.engine().request("lock").timeout(Duration.ofSeconds(8)));
-        scene.pass(3_500);
+        scene.pass(7_500);
         assertThat(lease).isNotDone();
         scene.pass(1_000);
         assertThat(lease)

@@ -27,7 +27,7 @@ public record AttemptResult(
         Votes votes,
         Quorum quorum,
         long elapsedNanos,
-        @Nullable TakeoverPendingException pending,
+        @Nullable Supplier<TakeoverPendingException> pending,
         @Nullable Supplier<TakeoverPendingException> avoided) {
 
     /** The outcome of an attempt that avoided no wait. */
@@ -36,7 +36,7 @@ public record AttemptResult(
             Votes votes,
             Quorum quorum,
             long elapsedNanos,
-            @Nullable TakeoverPendingException pending) {
+            @Nullable Supplier<TakeoverPendingException> pending) {
         this(lease, votes, quorum, elapsedNanos, pending, null);
     }
 
@@ -63,14 +63,20 @@ public record AttemptResult(
         return pending == null && !isInconclusive() && holder() == null;
     }
 
-    /** The exception for a caller that gives up after this attempt; null if somebody else holds the lock. */
+    /**
+     * Returns the exception for a caller that gives up after this attempt; null if somebody else holds the lock. Call
+     * it once, because the metrics count each caller that gives up in a takeover wait.
+     */
     @Nullable
     RedlockException failure(LeaseRequest request) {
         if (avoided != null) {
             return avoided.get();
         }
-        if (pending != null || !isInconclusive()) {
-            return pending;
+        if (pending != null) {
+            return pending.get();
+        }
+        if (!isInconclusive()) {
+            return null;
         }
         String note = isAnswered() ? "; a quorum agreed, but too late, or not on one fencing token" : "";
         return QuorumFailure.of("acquire of " + request.resources(), quorum, votes.list(), note);

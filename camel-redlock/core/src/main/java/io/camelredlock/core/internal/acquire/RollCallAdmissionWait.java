@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
+import java.util.function.Supplier;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.TakeoverPendingException;
@@ -78,14 +79,16 @@ final class RollCallAdmissionWait {
             next.set(Math.min(leftNanos, nodes.timeout().toNanos() / (isRunning ? 5 : 1)), this::look);
         } else {
             TakeoverDelay delay = outlook.delay(nodes.name(0));
-            nodes.metrics().takeoverPending(delay.cause());
             String message =
                     "acquire of " + caller.request().resources() + ": the wait exceeds the timeout. " + delay.message();
-            refuse(Votes.none(1), new TakeoverPendingException(message, delay.remaining(), List.of()));
+            refuse(Votes.none(1), () -> {
+nodes.metrics().takeoverPending(delay.cause());
+return new TakeoverPendingException(message, delay.remaining(), List.of());
+});
         }
     }
 
-    private void refuse(Votes votes, @Nullable TakeoverPendingException pending) {
+    private void refuse(Votes votes, @Nullable Supplier<TakeoverPendingException> pending) {
         refusal.complete(Optional.of(new AttemptResult(null, votes, nodes.quorum(), 0, pending)));
     }
 }

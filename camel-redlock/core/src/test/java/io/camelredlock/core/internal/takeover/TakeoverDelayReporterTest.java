@@ -167,8 +167,11 @@ class TakeoverDelayReporterTest {
         assertThat(tryInVain(scene, "orders")).isInstanceOf(TakeoverPendingException.class);
         scene.eachServer(ModelServer::forget);
         assertThat(tryInVain(scene, "other")).isInstanceOf(TakeoverPendingException.class);
-        assertThat(tryInVain(scene, "other")).isInstanceOf(TakeoverPendingException.class);
-        assertThat(scene.timeToAcquire("other")).isGreaterThan(ms(20_000));
+        Redlock b = scene.b.redlock();
+        var patient = b.acquireAsync(b.request("other").timeout(Duration.ofSeconds(2)));
+        scene.pass(2_100);
+        assertThat(scene.cluster.awaitFailure(patient)).isInstanceOf(TakeoverPendingException.class);
+        assertThat(scene.timeToAcquire("other")).isGreaterThan(ms(17_000));
 
         assertThat(gaveUp).containsExactly(TakeoverCause.FORCED_RELEASE, TakeoverCause.RESTART, TakeoverCause.RESTART);
     }
