@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes an engine: ends elections and acquisitions, releases the leases, and disconnects. Thread-safe. */
+/** Closes an engine: ends its elections, acquisitions and leases, and disconnects. Thread-safe. */
 final class Shutdown {
 
     private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
@@ -50,16 +50,15 @@ final class Shutdown {
     }
 
     /** Hands the leaderships over, and leaves the engine open for locks. */
-    List<CompletableFuture<Void>> endElections() {
-        List<CompletableFuture<Void>> ends = new ArrayList<>();
-        elections.forEach(election -> ends.add(election.close().toCompletableFuture()));
-        return ends;
+    void endElections() {
+        elections.forEach(LeaderElection::handOver);
     }
 
-    /** Starts to close; completes when everything is released. */
+    /** Starts to close; completes when all releases have ended. */
     CompletableFuture<Void> begin() {
         if (begun.compareAndSet(false, true)) {
-            List<CompletableFuture<?>> ends = new ArrayList<>(endElections());
+            List<CompletableFuture<?>> ends = new ArrayList<>();
+            elections.forEach(election -> ends.add(election.close()));
             ends.add(closeRest.get());
             FailureGuard.whenDone(
                     CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new)),
@@ -77,7 +76,7 @@ final class Shutdown {
             Duration longest =
                     Duration.ofMillis(Math.max(1_000, ROUNDS * nodes.timeout().toMillis()));
             if (!Waiting.atMost(longest, begin())) {
-                LOG.warn("The engine could not release every lease before it closed; the keys will expire."
+                LOG.warn("The engine could not finish every release before it closed; the keys will expire."
                         + " Check that the nodes answer, and close the engine before its scheduler.");
             }
         } finally {

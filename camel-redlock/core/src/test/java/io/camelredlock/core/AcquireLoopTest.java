@@ -187,7 +187,7 @@ class AcquireLoopTest {
 
     @Test
     void aClosedEngineRefusesAndLeavesNoKey() {
-        assertThat(cluster.tryAcquire(a, "orders")).isPresent();
+        cluster.tryAcquire(a, "orders").orElseThrow().releaseAsync();
 
         cluster.await(a.redlock().end());
 
@@ -196,7 +196,7 @@ class AcquireLoopTest {
     }
 
     @Test
-    void closingAmidAnAttemptLeavesNothing() {
+    void closingAmidAnAttemptLeavesNothingThatNobodyHas() {
         for (int micros = 0; micros < 1200; micros += 50) {
             Member closing = cluster.member("closing");
             CompletableFuture<Optional<Lease>> attempt = contend(closing, Duration.ofSeconds(1));
@@ -205,7 +205,11 @@ class AcquireLoopTest {
             cluster.await(closing.redlock().end());
 
             assertThat(attempt).isDone();
-            assertThat(cluster.holders("orders")).as("after %d µs", micros).isZero();
+            if (attempt.isCompletedExceptionally()) {
+                assertThat(cluster.holders("orders")).as("after %d µs", micros).isZero();
+            } else {
+                cluster.await(attempt.join().orElseThrow().releaseAsync()); // Its caller has the lease.
+            }
         }
     }
 

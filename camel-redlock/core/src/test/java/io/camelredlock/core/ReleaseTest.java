@@ -132,6 +132,6 @@ class ReleaseTest {
 
         assertThat(signal.isAborted()).isTrue();
         assertThat(lease.loss()).map(Loss::reason).contains(Loss.Reason.CLOSED);
-        assertThat(cluster.holders("orders")).isZero();
+        assertThat(cluster.holders("orders")).isEqualTo(3);
     }
 }

@@ -108,7 +108,8 @@ class TakeoverTest {
         assertThat(failure)
                 .isInstanceOfSatisfying(
                         TakeoverPendingException.class,
-                        pending -> assertThat(pending.remaining()).isBetween(WAIT.minusMillis(2_010), WAIT.minusMillis(1_500)))
+                        pending -> assertThat(pending.remaining())
+                                .isBetween(WAIT.minusMillis(2_010), WAIT.minusMillis(1_500)))
                 .hasMessageContaining("Nodes node-1, node-2: Redis is new");
         assertThat(keys()).isZero();
     }

@@ -331,7 +331,7 @@ final class JobClaimTest extends HourlyJobScene {
                 assertThat(other.hasBegun()).isTrue();
             });
             assertThat(log.lines())
-                    .filteredOn(line -> line.matches(".*WARN.*closes while the job.*report.*"))
+                    .filteredOn(line -> line.matches(".*WARN.*closes while it holds.*report.*"))
                     .hasSize(1);
         }
     }

@@ -68,12 +68,14 @@ final class TakeoverWaitOfCallsIT {
             Map<String, Processor> calls = Map.of(
                     "locked", exchange -> stock.locked(),
                     "limited", exchange -> stock.limited(),
-                    "use", exchange -> shop.redlock.use(shop.redlock.request("a").timeout(TIMEOUT), (_, _) -> true),
+                    "use",
+                            exchange ->
+                                    shop.redlock.use(shop.redlock.request("a").timeout(TIMEOUT), (_, _) -> true),
                     "acquire", exchange -> acquireAndRelease(shop));
             RouteBuilder.addRoutes(shop.spring.getBean(CamelContext.class), r -> {
                 r.onException(Exception.class)
-                        .process(failed ->
-                                failures.add(failed.getProperty(Exchange.EXCEPTION_CAUGHT, Exception.class)));
+                        .process(
+                                failed -> failures.add(failed.getProperty(Exchange.EXCEPTION_CAUGHT, Exception.class)));
                 calls.forEach((queue, call) -> r.from("seda:" + queue + "?concurrentConsumers=2&pollTimeout=50")
                         .process(call)
                         .process(exchange -> done.add(queue)));
@@ -90,7 +92,8 @@ final class TakeoverWaitOfCallsIT {
     }
 
     private static void acquireAndRelease(Shop shop) throws InterruptedException {
-        Lease lease = shop.redlock.acquire(shop.redlock.request("b").timeout(TIMEOUT)).orElseThrow();
+        Lease lease =
+                shop.redlock.acquire(shop.redlock.request("b").timeout(TIMEOUT)).orElseThrow();
         lease.close();
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.acquire;
 
-import java.util.function.Supplier;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.TakeoverPendingException;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,9 +82,9 @@ final class RollCallAdmissionWait {
             String message =
                     "acquire of " + caller.request().resources() + ": the wait exceeds the timeout. " + delay.message();
             refuse(Votes.none(1), () -> {
-nodes.metrics().takeoverPending(delay.cause());
-return new TakeoverPendingException(message, delay.remaining(), List.of());
-});
+                nodes.metrics().takeoverPending(delay.cause());
+                return new TakeoverPendingException(message, delay.remaining(), List.of());
+            });
         }
     }
 

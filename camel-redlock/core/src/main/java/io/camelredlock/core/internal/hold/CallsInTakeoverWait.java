@@ -43,7 +43,8 @@ record CallsInTakeoverWait(Ticker ticker, Supplier<Optional<TakeoverDelay>> dela
         Duration due = knownWait();
         while (true) {
             try {
-                Optional<Lease> lease = acquisition.run(request.timeout(request.timeout().plus(due)));
+                Optional<Lease> lease =
+                        acquisition.run(request.timeout(request.timeout().plus(due)));
                 if (lease.isPresent() || due.isPositive()) {
                     return lease;
                 }
