@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.camelredlock.core.HouseRules;
+import io.camelredlock.core.RedlockOptions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,12 @@ final class StarterArchitectureTest {
     @Test
     void classesFormNoRing() {
         classes().should(HouseRules.formNoRing()).check(CLASSES);
+    }
+
+    /** The default options look up the name of the host, so a slow name service would hold up each locked call. */
+    @Test
+    void noCallBuildsTheDefaultOptions() {
+        noClasses().should().callMethod(RedlockOptions.class, "defaults").check(CLASSES);
     }
 
     /**
