@@ -28,21 +28,24 @@ final class CloseWithoutTimersIT {
     @RegisterExtension
     final Engines engines = new Engines();
 
+    private Lease lease;
+
     private Redlock holding(RedisNodes nodes, CountedTimers timers) {
         Redlock redlock = Engines.connected(engines.connect(Engines.at(nodes.addresses()), Engines.ttl(TTL), timers));
-        Lease lease = Engines.hold(redlock, "orders");
+        lease = Engines.hold(redlock, "orders");
         Engines.awaitWhole(nodes, lease, TTL);
         timers.close();
         return redlock;
     }
 
-    private static void close(Redlock redlock) {
+    private void close(Redlock redlock) {
+        lease.releaseAsync();
         CompletableFuture<Void> closed = CompletableFuture.runAsync(redlock::close, task -> new Thread(task).start());
         closed.orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
     @Test
-    void heldLocksAreReleased(RedisNodes nodes) {
+    void aReleaseUnderWayIsDelivered(RedisNodes nodes) {
         Redlock redlock = holding(nodes, new CountedTimers());
 
         close(redlock);

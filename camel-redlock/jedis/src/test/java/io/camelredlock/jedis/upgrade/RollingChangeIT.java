@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +105,7 @@ final class RollingChangeIT {
         @Override
         public void close() {
             isOver = true;
+            election.stop(CompletableFuture.completedFuture(null));
             redlock.close();
         }
     }

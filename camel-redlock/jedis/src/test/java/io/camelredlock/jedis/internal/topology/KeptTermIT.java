@@ -327,7 +327,7 @@ class KeptTermIT {
 
         /** A successor that had waited would report that its own successor may wait too. */
         void leaderStops() {
-            members.engine(0).close();
+            members.stop(0);
             assertReplaced(members, term);
             assertThat(members.engine(1).takeoverDelay().map(TakeoverDelay::cause))
                     .isNotEqualTo(Optional.of(TakeoverCause.UNCONFIRMED_MASTER));

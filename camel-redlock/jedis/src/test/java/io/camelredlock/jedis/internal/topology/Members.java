@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -110,6 +111,12 @@ final class Members implements AutoCloseable, Metrics {
 
     Redlock engine(int index) {
         return engines.get(index);
+    }
+
+    /** Stops a candidate in order, as its application would. */
+    void stop(int candidate) {
+        elections.get(candidate).stop(CompletableFuture.completedFuture(null));
+        engine(candidate).close();
     }
 
     Optional<String> leaderSeenBy(int candidate) {
