@@ -80,7 +80,7 @@ final class SourceFindingsTest extends RoutesAtRest {
         assertThat(findingsOf(r -> {
                     led(r, "master", "paho:a").resequence(r.body()).log("sorted");
                     underPolicy(r, "policy", "paho:b");
-                    led(r, "unknown", "unknown://feed");
+                    led(r, "unknown", "unknown://feed").resequence(r.body()).log("sorted");
                     led(r, "batch", "paho-mqtt5:c" + acknowledging)
                             .aggregate(r.constant(1), AggregationStrategies.groupedBody())
                             .completionSize(9)
@@ -89,6 +89,7 @@ final class SourceFindingsTest extends RoutesAtRest {
                     led(r, "quartz", "quartz:a?cron=0+0+3+*+*+?");
 
                     r.from("paho:d").log("not clustered");
+                    led(r, "stops-first", "unknown://feed");
                     led(r, "redelivers", "paho-mqtt5:e" + acknowledging);
                     led(r, "first", "paho:f").routePolicy(stopConsumerFirst());
                     led(r, "defers", "paho:g").shutdownRoute("{{stop}}");
