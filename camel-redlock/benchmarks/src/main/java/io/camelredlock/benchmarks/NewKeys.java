@@ -5,6 +5,7 @@ import io.camelredlock.benchmarks.clients.Callers;
 import io.camelredlock.benchmarks.clients.Contestant;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockIdempotentRepository;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.camel.Exchange;
@@ -51,7 +52,7 @@ final class NewKeys implements Contestant {
         }
         return () -> {
             boolean marked = repository.confirm(exchange, key);
-            exchange.getUnitOfWork().done(exchange);
+            Objects.requireNonNull(exchange.getUnitOfWork()).done(exchange);
             if (!marked) {
                 throw new IllegalStateException("the repository could not mark " + key + " as done");
             }

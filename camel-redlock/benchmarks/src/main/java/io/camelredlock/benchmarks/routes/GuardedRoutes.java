@@ -7,6 +7,7 @@ import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -81,7 +82,7 @@ public final class GuardedRoutes extends RouteBuilder implements AutoCloseable {
         from("direct:" + REDISSON_LOCK).process(exchange -> under(redisson.getLock(name(exchange))));
         from("direct:" + SPRING_LOCK).process(exchange -> under(polling.obtain(name(exchange))));
         from("direct:" + SPRING_PUB_SUB_LOCK).process(exchange -> under(notified.obtain(name(exchange))));
-        RedlockClusterService service = getContext().hasService(RedlockClusterService.class);
+        RedlockClusterService service = Objects.requireNonNull(getContext().hasService(RedlockClusterService.class));
         from("direct:" + JAVA_LOCK).process(exchange -> underLease(service.redlock(), name(exchange)));
         from("direct:" + PERMIT).to("redlock:supplier?permits=" + PERMITS).process(exchange -> work.run());
         from("direct:" + ASYNCHRONOUS_PERMIT)

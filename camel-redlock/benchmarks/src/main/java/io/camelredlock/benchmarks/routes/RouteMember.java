@@ -5,6 +5,7 @@ import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockClusterView;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Scanner;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -105,7 +106,7 @@ public final class RouteMember {
     }
 
     private RedlockClusterService cluster() {
-        return context.hasService(RedlockClusterService.class);
+        return Objects.requireNonNull(context.hasService(RedlockClusterService.class));
     }
 
     private RedlockAdmin admin() {
