@@ -2,10 +2,13 @@
 package io.camelredlock.sources;
 
 import io.camelredlock.component.fixture.KafkaBroker;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.common.utils.AppInfoParser;
+import java.util.Properties;
 
 /** The topic "orders" of Kafka. */
 final class KafkaSource implements RestartableSource {
@@ -42,7 +45,18 @@ final class KafkaSource implements RestartableSource {
 
     @Override
     public String server() {
-        return "Kafka " + AppInfoParser.getVersion();
+        return "Kafka " + release();
+    }
+
+    /** Reads the file, because the class that knows the release has moved in Kafka 4.4. */
+    private static String release() {
+        try (InputStream file = KafkaSource.class.getResourceAsStream("/kafka/kafka-version.properties")) {
+            Properties release = new Properties();
+            release.load(file);
+            return release.getProperty("version");
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     @Override

@@ -132,7 +132,8 @@ final class LateMailIT {
     /** This and the next tests show what src-docs/reference/known-issues.md admits. */
     @Test
     void aHeaderThatDeletesStillLosesAMail() throws Exception {
-        start(r -> ledRoute(r, "").setHeader("delete", r.constant(true)).process(this::store));
+        start(r ->
+                ledRoute(r, "").setHeader("CamelMailDelete", r.constant(true)).process(this::store));
 
         loseLease();
 
