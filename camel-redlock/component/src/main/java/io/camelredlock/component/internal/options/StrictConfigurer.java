@@ -2,7 +2,9 @@
 package io.camelredlock.component.internal.options;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.PropertyConfigurer;
 import org.apache.camel.spi.PropertyConfigurerGetter;
@@ -38,6 +40,9 @@ public class StrictConfigurer extends OptionConfigurer {
     public boolean configure(CamelContext context, Object target, String name, Object value, boolean ignoreCase) {
         try {
             boolean isKnown = super.configure(context, target, name, value, ignoreCase);
+            if (!isKnown && isSetByKubernetes(name)) {
+                return true;
+            }
             if (!isKnown && !isOptional(context, name)) {
                 throw new IllegalArgumentException(UnknownOption.describe(name, names));
             }
@@ -50,6 +55,17 @@ public class StrictConfigurer extends OptionConfigurer {
             }
             throw refusal;
         }
+    }
+
+    /** Whether Camel Main has made the option of a variable that Kubernetes sets for a service. */
+    private static boolean isSetByKubernetes(String name) {
+        Map<String, String> environment = System.getenv();
+        Pattern ofOption =
+                Pattern.compile("camel(component|cluster)redlock" + Pattern.quote(OptionValues.letters(name)));
+        return environment.keySet().stream()
+                .filter(variable ->
+                        ofOption.matcher(OptionValues.letters(variable)).matches())
+                .anyMatch(variable -> UnknownOption.isSetByKubernetes(variable, environment::containsKey));
     }
 
     /**
