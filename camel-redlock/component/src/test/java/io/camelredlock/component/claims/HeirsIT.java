@@ -46,7 +46,6 @@ final class HeirsIT extends RivalsFixture {
             "dead-letter-queue",
             "on-exception",
             "before-consumer",
-            "called-completion",
             "new-exchange",
             "java",
             "ignored",
@@ -69,7 +68,8 @@ final class HeirsIT extends RivalsFixture {
     private static final List<String> PERMITS = List.of("permit", "failover-permit");
 
     /** These ask when their claim ends anyway, so a rival may come first. */
-    private static final List<String> RETURNING = List.of("completion", "policy-redelivery", "jms", "sender");
+    private static final List<String> RETURNING =
+            List.of("completion", "called-completion", "policy-redelivery", "jms", "sender");
 
     private static final List<String> BESIDE_OTHER_WORK = List.of(
             "sibling",

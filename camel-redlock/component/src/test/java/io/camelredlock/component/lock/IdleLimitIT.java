@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.CamelRelease;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.component.internal.options.CapturedLog;
 import io.camelredlock.core.Lease;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
@@ -65,8 +67,6 @@ final class IdleLimitIT extends OneLockContext {
             "clean-up");
     private static final List<String> ENDING = List.of(
             "waiting",
-            "discarded",
-            "discarded-key",
             "resequenced",
             "manual",
             "chosen",
@@ -75,6 +75,9 @@ final class IdleLimitIT extends OneLockContext {
             "removed-delay",
             "removed-split",
             "broken-handler");
+
+    /** These end at the limit too, but on Camel 4.24 with their sender, which gets the completions back. */
+    private static final List<String> DISCARDED = List.of("discarded", "discarded-key");
 
     private static final List<String> IN_STEP = List.of(
             "delayed",
@@ -121,7 +124,7 @@ final class IdleLimitIT extends OneLockContext {
 
         await().untilAsserted(() -> {
             noteLeases();
-            assertThat(ENDING)
+            assertThat(endingAtLimit())
                     .filteredOn(name -> of(name).isEmpty() || of(name).get(0).isValid())
                     .isEmpty();
             assertThat(log.text().split("by exchange \\S+ of route 'step'", -1)).hasSizeGreaterThan(2);
@@ -131,10 +134,17 @@ final class IdleLimitIT extends OneLockContext {
                 .allSatisfy(
                         name -> assertThat(of(name)).as(name).singleElement().matches(Lease::isValid));
         assertThat(of("first.txt")).hasSize(2).allMatch(Lease::isValid);
-        assertThat(ENDING)
+        assertThat(DISCARDED).allSatisfy(name -> assertThat(of(name)).as(name).noneMatch(Lease::isValid));
+        assertThat(endingAtLimit())
                 .allSatisfy(name -> assertThat(of(name).get(0).loss().map(Loss::reason))
                         .as(name)
                         .contains(Loss.Reason.HELD_TOO_LONG));
+    }
+
+    private static List<String> endingAtLimit() {
+        return CamelRelease.isAtLeast("4.24")
+                ? ENDING
+                : Stream.concat(ENDING.stream(), DISCARDED.stream()).toList();
     }
 
     private void noteLeases() {

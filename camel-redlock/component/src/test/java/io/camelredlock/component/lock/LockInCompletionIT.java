@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.component.fixture.OneLockContext;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -23,6 +24,23 @@ final class LockInCompletionIT extends OneLockContext {
             RouteDefinition route = r.from("direct:in");
             route.onCompletion().to(lock).process(locks.journal.step("receipt")).end();
             route.to(lock).process(locks.journal.step("booking"));
+        });
+
+        locks.send("direct:in");
+
+        assertThat(locks.journal.entries()).containsExactly("booking", "receipt");
+    }
+
+    @Test
+    void theBlockOfACalledRouteGetsTheLockOfItsCaller() throws Exception {
+        startRoutes(r -> {
+            r.from("direct:in").to("redlock:order").to("direct:book");
+            RouteDefinition called = r.from("direct:book");
+            called.onCompletion()
+                    .to("redlock:order")
+                    .process(locks.journal.step("receipt"))
+                    .end();
+            called.process(locks.journal.step("booking"));
         });
 
         locks.send("direct:in");

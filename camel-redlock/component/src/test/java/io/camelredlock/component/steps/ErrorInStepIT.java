@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.CamelRelease;
 import io.camelredlock.component.fixture.OneLockContext;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -155,10 +156,14 @@ class ErrorInStepIT extends OneLockContext {
     }
 
     @Test
-    void aRouteWithoutLocksStillThrowsTheError() throws Exception {
+    void aRouteWithoutLocksIsLeftToCamel() throws Exception {
         startRoutes(r -> r.from("direct:in").process(OVERFLOW));
-        locks.context.getShutdownStrategy().setTimeout(1); // Camel never ends this exchange
+        locks.context.getShutdownStrategy().setTimeout(1); // before 4.24, Camel never ends this exchange
 
-        assertThatThrownBy(() -> locks.send("direct:in")).isInstanceOf(StackOverflowError.class);
+        if (CamelRelease.HANDLES_ERRORS) {
+            assertThat(locks.send("direct:in").getException()).hasRootCauseInstanceOf(StackOverflowError.class);
+        } else {
+            assertThatThrownBy(() -> locks.send("direct:in")).isInstanceOf(StackOverflowError.class);
+        }
     }
 }

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.fixture.CamelRelease;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.twins.shop.Caller;
@@ -141,6 +142,7 @@ final class TwinsIT {
     private List<TwinCase> cases() {
         List<TwinCase> cases = new ArrayList<>();
         callers.keySet().forEach(caller -> cases.addAll(TwinCase.allOf(caller)));
+        cases.removeIf(played -> !CamelRelease.RUNS_JTA && played.caller().startsWith("JTA"));
         Collections.shuffle(cases, new Random(Samples.SEED));
         if (!ONLY.isEmpty() || LONG) {
             return cases.stream()

@@ -2,13 +2,28 @@
 package io.camelredlock.component.internal.camel;
 
 import java.util.Collection;
+import org.apache.camel.AsyncCallback;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
 
 /** Reads and sets the marks that Camel's error handlers and onCompletion leave on an exchange. */
 public final class ErrorHandlerDetection {
 
+    /** Whether a doTry waits for the exchange. Camel 4.24 hides its own note from the routes that a doTry calls. */
+    private static final ProtectedExchangeProperty<Boolean> IN_TRY =
+            new ProtectedExchangeProperty<>("CamelRedlockInTry");
+
     private ErrorHandlerDetection() {}
+
+    /** Notes that the exchange enters a step inside a doTry, and returns the callback for that step. */
+    public static AsyncCallback enterStepOfTry(Exchange exchange, AsyncCallback callback) {
+        boolean wasInTry = IN_TRY.getOrDefault(exchange, false);
+        IN_TRY.setHidden(exchange, true);
+        return done -> {
+            IN_TRY.setHidden(exchange, wasInTry);
+            callback.done(done);
+        };
+    }
 
     /**
      * Whether an error handler is waiting for the exchange, also in a route that it has called. Unlike the failure
@@ -35,7 +50,8 @@ public final class ErrorHandlerDetection {
      */
     public static void failWithoutRedelivery(Exchange exchange, Exception failure) {
         exchange.setException(failure);
-        if (!Boolean.TRUE.equals(exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, Boolean.class))) {
+        if (!Boolean.TRUE.equals(exchange.getProperty(ExchangePropertyKey.TRY_ROUTE_BLOCK, Boolean.class))
+                && !IN_TRY.getOrDefault(exchange, false)) {
             exchange.setRollbackOnly(true);
         }
     }

@@ -153,8 +153,10 @@ public final class CopyUnitOfWork implements InvocationHandler {
     @SuppressWarnings("ReferenceEquality")
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
         String name = method.getName();
-        if (name.equals("handoverSynchronization")) {
+        if (name.startsWith("handoverSynchronization")) { // Camel 4.24 takes null for an unknown result
             handOver((Exchange) arguments[0], arguments.length > 1 ? arguments[1] : null);
+            return null;
+        } else if (name.equals("addSynchronization") && arguments[0] == SharedSends.IGNORED) {
             return null;
         } else if (name.equals("addSynchronization") && !ended) {
             return completions.add((Synchronization) arguments[0]);
@@ -203,9 +205,8 @@ public final class CopyUnitOfWork implements InvocationHandler {
     /** Moves the completions to a queued exchange as Camel does, but lets each {@link SendListener} stay. */
     @SuppressWarnings("unchecked") // UnitOfWork declares this type.
     private void handOver(Exchange queued, @Nullable Object filter) {
-        Predicate<Synchronization> moves =
-                completion -> (filter == null || ((Predicate<Synchronization>) filter).test(completion))
-                        && !tellListener(completion, queued);
+        Predicate<Synchronization> moves = completion -> !tellListener(completion, queued)
+                && (filter == null || ((Predicate<Synchronization>) filter).test(completion));
         for (Synchronization completion : List.copyOf(completions)) {
             boolean stays = completion instanceof SynchronizationVetoable veto && !veto.allowHandover();
             if (!stays && moves.test(completion) && completions.remove(completion)) {

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.outage;
 
 import io.camelredlock.component.internal.camel.PrivateFields;
+import io.camelredlock.component.internal.copies.CopyUnitOfWork;
 import java.util.List;
 import org.apache.camel.Exchange;
 import org.apache.camel.component.file.GenericFileOnCompletion;
@@ -24,7 +25,9 @@ final class FileCompletions {
     @SuppressWarnings("unchecked")
     static List<Object> listOf(Exchange exchange) {
         UnitOfWork work = exchange.getUnitOfWork();
-        return work != null && PrivateFields.read(work, "synchronizations", List.class) instanceof List<?> completions
+        return work != null
+                        && PrivateFields.read(CopyUnitOfWork.behind(work), "synchronizations", List.class)
+                                instanceof List<?> completions
                 ? (List<Object>) completions
                 : List.of();
     }

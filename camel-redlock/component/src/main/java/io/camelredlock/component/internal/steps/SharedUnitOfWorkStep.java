@@ -24,8 +24,6 @@ import org.apache.camel.support.processor.DelegateAsyncProcessor;
  * parallel split, multicast or recipientList      yes      a copy may outlast the original, and must keep its locks
  * sequential recipientList, enrich, failover      no       its copies keep their locks to themselves
  * </pre>
- *
- * <p>No Camel release up to 4.22 makes this unnecessary.
  */
 final class SharedUnitOfWorkStep extends DelegateAsyncProcessor {
 
@@ -36,8 +34,9 @@ final class SharedUnitOfWorkStep extends DelegateAsyncProcessor {
         this.sequential = sequential;
     }
 
-    /** Wraps the steps of the first two rows, and returns any other step unchanged. */
-    static Processor of(Processor plain, Processor step) {
+    /** Wraps the steps of the first two rows, and leaves any other to {@link SharedSendsStep}. */
+    static Processor of(Processor plain, Processor given) {
+        Processor step = SharedSendsStep.of(plain, given);
         if (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
             return new SharedUnitOfWorkStep(step, !parts.isParallelProcessing());
         }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockIdempotentRepository;
+import io.camelredlock.component.fixture.CamelRelease;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.core.Lease;
 import java.io.IOException;
@@ -87,15 +88,20 @@ class WrappedStepsIT extends OneLockContext {
                     .log("step");
             r.from("direct:InnerStep").markRollbackOnlyLast();
             r.from("direct:TransactedStep-spring").transacted("spring").log("step");
-            r.from("direct:TransactedStep-jta").transacted("jta").log("step");
             r.from("direct:TransactedStep-spring-policy").policy(spring).log("step");
-            r.from("direct:TransactedStep-jta-policy").policy("jta").log("step");
+            if (CamelRelease.RUNS_JTA) {
+                r.from("direct:TransactedStep-jta").transacted("jta").log("step");
+                r.from("direct:TransactedStep-jta-policy").policy("jta").log("step");
+            }
         });
 
-        assertThat(locks.context.getRoutes()).hasSize(13).allSatisfy(route -> {
-            String wrapper = route.getEndpoint().getEndpointUri().replaceAll("direct://|-.*", "");
-            assertThat(typesIn(Objects.requireNonNull(route.navigate()))).contains(wrapper);
-        });
+        assertThat(locks.context.getRoutes())
+                .hasSize(CamelRelease.RUNS_JTA ? 13 : 11)
+                .allSatisfy(route -> {
+                    String wrapper = route.getEndpoint().getEndpointUri().replaceAll("direct://|-.*", "");
+                    assertThat(typesIn(Objects.requireNonNull(route.navigate())))
+                            .contains(wrapper);
+                });
     }
 
     private static Stream<String> typesIn(Object step) {
@@ -107,6 +113,7 @@ class WrappedStepsIT extends OneLockContext {
     }
 
     @Test
+    @Tag("before-camel-4.24") // camel-jta 4.18 calls a method that Camel 4.24 lacks
     void aJtaStepThatRedeliversAfterAFailedCommitDoesAllPartsAgain() throws Exception {
         locks.context.getRegistry().bind("jta", jta);
         startRoutes(r -> {
