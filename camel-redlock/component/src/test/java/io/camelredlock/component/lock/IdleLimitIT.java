@@ -138,13 +138,20 @@ final class IdleLimitIT extends OneLockContext {
         assertThat(endingAtLimit())
                 .allSatisfy(name -> assertThat(of(name).get(0).loss().map(Loss::reason))
                         .as(name)
-                        .contains(Loss.Reason.HELD_TOO_LONG));
+                        .contains(reasonOfEnd(name)));
     }
 
     private static List<String> endingAtLimit() {
         return CamelRelease.isAtLeast("4.24")
                 ? ENDING
                 : Stream.concat(ENDING.stream(), DISCARDED.stream()).toList();
+    }
+
+    /** Camel 4.24 completes an exchange that waits in the delay of a removed route. */
+    private static Loss.Reason reasonOfEnd(String name) {
+        return name.equals("removed-delay") && CamelRelease.isAtLeast("4.24")
+                ? Loss.Reason.RELEASED
+                : Loss.Reason.HELD_TOO_LONG;
     }
 
     private void noteLeases() {
