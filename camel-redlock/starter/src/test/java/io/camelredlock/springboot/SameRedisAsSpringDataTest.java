@@ -162,10 +162,12 @@ final class SameRedisAsSpringDataTest {
         "url=redis://r1:7000 username=app password=secret, ttl=5s, true",
         "url=redis://r1:7000 password=secret, password=own, false",
         "url=redis://r1:7000 password=secret, password-optional=false, false",
-        "url=redis://:secret@r1:7000 password=secret, ttl=5s, false",
-        "host=r1 password=secret, ttl=5s, false"
+        "url=redis://:secret@r1:7000 password=secret, ttl=5s, true",
+        "host=r1 password=secret, ttl=5s, true",
+        "sentinel.nodes=s1:26379 sentinel.master=shop sentinel.password=secret, ttl=5s, true",
+        "host=r1, password=own, false"
     })
-    void onlyAPasswordThatSpringDataIgnoresIsOptional(String settings, String option, boolean isOptional) {
+    void onlyAPasswordOfSpringDataIsOptional(String settings, String option, boolean isOptional) {
         with(settings)
                 .withPropertyValues("camel.cluster.redlock." + option)
                 .run(context -> assertThat(context.getBean(RedlockClusterService.class)
