@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -9,6 +11,8 @@ import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import io.camelredlock.core.HouseRules;
 import java.util.List;
+import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.util.Pool;
 
 @AnalyzeClasses(packages = "io.camelredlock.jedis", importOptions = HouseRules.PublishedClasses.class)
 final class ArchitectureTest {
@@ -31,6 +35,11 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule CLASSES_FORM_NO_RING = classes().should(HouseRules.formNoRing());
+
+    /** The starter excludes commons-pool2, which these classes of Jedis need. */
+    @ArchTest
+    static final ArchRule NO_POOL_IS_NEEDED =
+            noClasses().should().dependOnClassesThat(assignableTo(UnifiedJedis.class).or(assignableTo(Pool.class)));
 
     @ArchTest
     static final ArchRule JEDIS_KNOWS_NO_CAMEL = classes()

@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -22,16 +23,26 @@ final class YamlScalars {
     /** True if {@code no} has become {@code false}, {@code 1.10} has become 1.1, or {@code 010} has become 8. */
     static boolean isChanged(ConfigurationProperty property) {
         Object value = property.getValue();
-        if (value instanceof Boolean || value instanceof Double) {
-            return true;
-        }
+        return value instanceof Boolean
+                || value instanceof Double
+                || numberAsWritten(property)
+                        .filter(written -> !written.equals(value.toString()))
+                        .isPresent();
+    }
+
+    /** True if {@code 30:00} has become 1800. */
+    static boolean isSumOfSixties(ConfigurationProperty property) {
+        return numberAsWritten(property).filter(written -> written.contains(":")).isPresent();
+    }
+
+    private static Optional<String> numberAsWritten(ConfigurationProperty property) {
         Origin origin =
                 property.getOrigin() instanceof PropertySourceOrigin source ? source.getOrigin() : property.getOrigin();
-        if (value instanceof Number && origin instanceof TextResourceOrigin file) {
+        if (property.getValue() instanceof Number && origin instanceof TextResourceOrigin file) {
             Matcher written = NUMBER.matcher(textAt(file));
-            return written.lookingAt() && !written.group(1).equals(value.toString());
+            return written.lookingAt() ? Optional.of(written.group(1)) : Optional.empty();
         }
-        return false;
+        return Optional.empty();
     }
 
     /** Returns the line from the value on, because only the file tells 010 from 8. Empty if it cannot be read. */

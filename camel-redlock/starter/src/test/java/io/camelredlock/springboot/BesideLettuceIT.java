@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -34,8 +32,6 @@ import org.springframework.data.redis.connection.lettuce.LettucePoolingClientCon
 @Tag("camel-contract")
 @ExtendWith(OutputCaptureExtension.class)
 final class BesideLettuceIT {
-
-    private static final String ADVICE = "spring.data.redis.lettuce.pool.enabled=false";
 
     @RegisterExtension
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
@@ -60,10 +56,10 @@ final class BesideLettuceIT {
                     .run();
         }
 
-        /** Takes an address and a property. */
+        /** Takes an address. */
         public static void main(String... arguments) throws Exception {
             try (ConfigurableApplicationContext shop =
-                    start(arguments[0], arguments[1], "camel.cluster.redlock.enabled=true")) {
+                    start(arguments[0], "camel.cluster.redlock.enabled=true")) {
                 Redlock redlock = shop.getBean(Shop.class).redlock;
                 Object lettuce = shop.getBean(LettuceConnectionFactory.class).getClientConfiguration();
                 System.out.println(redlock.use(redlock.request("order"), (lease, signal) -> "locked") + ", pooled: "
@@ -72,20 +68,10 @@ final class BesideLettuceIT {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"unrelated=1, true, 1", ADVICE + ", false, 0", "spring.data.redis.lettuce.pool.max-active=50, true, 0"})
-    void theStartWarnsOfAPoolThatNobodyConfigured(String property, boolean isPooled, int warnings, CapturedOutput log)
-            throws Exception {
-        Shop.main(REDIS.nodes().addresses(), property);
-
-        assertThat(log.getAll()).contains("locked, pooled: " + isPooled);
-        assertThat(log.getAll().lines().filter(line -> line.contains("Set " + ADVICE)))
-                .hasSize(warnings);
-    }
-
+    /** The POM keeps the pool from an application, but other tests bring it to this class path. */
     @Test
     @Tag("scenario")
-    void locksWorkWithoutCommonsPool() {
+    void locksWorkWithoutCommonsPoolAndLettuceHasNone() {
         List<String> lines = new CopyOnWriteArrayList<>();
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .filter(entry -> !entry.contains("commons-pool2"))
@@ -95,14 +81,14 @@ final class BesideLettuceIT {
         try (JvmProcess shop = JvmProcess.of(Shop.class)
                 .classPath(classPath)
                 .jvmOptions("-XX:TieredStopAtLevel=1")
-                .arguments(REDIS.nodes().addresses(), "unrelated=1")
+                .arguments(REDIS.nodes().addresses())
                 .onLine(lines::add)
                 .onErrorLine(lines::add)
                 .start()) {
             assertThat(shop.awaitExit(PATIENCE.multipliedBy(4))).as("%s", lines).hasValue(0);
         }
 
-        assertThat(lines).contains("locked, pooled: false").noneMatch(line -> line.contains(ADVICE));
+        assertThat(lines).contains("locked, pooled: false");
     }
 
     @Test

@@ -164,8 +164,30 @@ final class PropertyCheckTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"timeout, 1:30", "timeout, 30:00", "max-ttl, 1:00:00"})
+    void refusesMinutesAndSecondsThatYamlHasAddedUp(String option, String time) throws IOException {
+        assertThat(refusalOf(withYaml(option + ": " + time)))
+                .containsOnlyOnce("camel.cluster.redlock." + option + " takes a duration")
+                .contains("1m30s");
+    }
+
+    @Test
+    void refusesSecondsWithoutAUnitFromEverySource() throws IOException {
+        for (ApplicationContextRunner mistaken : List.of(
+                withYaml("timeout: 30"),
+                with("camel.cluster.redlock.timeout", "${shop.wait:30}"),
+                with("CAMEL_CLUSTER_REDLOCK_TIMEOUT", "30"))) {
+            mistaken.withConfiguration(AutoConfigurations.of(RedlockClusterServiceAutoConfiguration.class))
+                    .withPropertyValues("camel.cluster.redlock.nodes=embedded")
+                    .run(context ->
+                            assertThat(context).getFailure().hasStackTraceContaining("timeout: '30' has no unit"));
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
+                "timeout: 5_000",
                 "partitions.land: [se, 'no', \"007\"]",
                 "partitions.store: [1, 20]",
                 "partitions.shard: 30",

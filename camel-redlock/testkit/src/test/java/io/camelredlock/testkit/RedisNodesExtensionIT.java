@@ -56,6 +56,13 @@ class RedisNodesExtensionIT {
         run(FaultNotPossible.class).assertStatistics(tests -> tests.aborted(1).failed(0));
     }
 
+    /** Spring Boot would pool an application's Lettuce in its tests. All tests of the kit thus run without the pool. */
+    @Test
+    void theKitBringsNoCommonsPool() {
+        assertThat(getClass().getResource("/org/apache/commons/pool2/ObjectPool.class"))
+                .isNull();
+    }
+
     private static Events run(Class<?> tests) {
         return EngineTestKit.engine("junit-jupiter")
                 .selectors(selectClass(tests))
