@@ -29,11 +29,6 @@ spec:
               value: redis-0.redis:6379,redis-1.redis:6379,redis-2.redis:6379
             - name: CAMEL_CLUSTER_REDLOCK_KEY_PREFIX
               value: "redlock-orders:"
-            - name: CAMEL_CLUSTER_REDLOCK_HEALTH_CHECK_MODE
-              value: startup
-            # A release that cannot reach Redis never turns ready. Nor does a pod that restarts during an outage, until that ends.
-            - name: CAMEL_CLUSTER_REDLOCK_HEALTH_CHECK_STARTUP_LIMIT
-              value: "0"
           ports:
             - containerPort: 8080
           # Without it, the liveness probe kills a pod that needs more than 30 s to start.

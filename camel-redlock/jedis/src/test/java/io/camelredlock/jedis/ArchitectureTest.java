@@ -38,8 +38,9 @@ final class ArchitectureTest {
 
     /** The starter excludes commons-pool2, which these classes of Jedis need. */
     @ArchTest
-    static final ArchRule NO_POOL_IS_NEEDED =
-            noClasses().should().dependOnClassesThat(assignableTo(UnifiedJedis.class).or(assignableTo(Pool.class)));
+    static final ArchRule NO_POOL_IS_NEEDED = noClasses()
+            .should()
+            .dependOnClassesThat(assignableTo(UnifiedJedis.class).or(assignableTo(Pool.class)));
 
     @ArchTest
     static final ArchRule JEDIS_KNOWS_NO_CAMEL = classes()

@@ -32,7 +32,9 @@ final class YamlScalars {
 
     /** True if {@code 30:00} has become 1800. */
     static boolean isSumOfSixties(ConfigurationProperty property) {
-        return numberAsWritten(property).filter(written -> written.contains(":")).isPresent();
+        return numberAsWritten(property)
+                .filter(written -> written.contains(":"))
+                .isPresent();
     }
 
     private static Optional<String> numberAsWritten(ConfigurationProperty property) {

@@ -58,8 +58,7 @@ final class BesideLettuceIT {
 
         /** Takes an address. */
         public static void main(String... arguments) throws Exception {
-            try (ConfigurableApplicationContext shop =
-                    start(arguments[0], "camel.cluster.redlock.enabled=true")) {
+            try (ConfigurableApplicationContext shop = start(arguments[0], "camel.cluster.redlock.enabled=true")) {
                 Redlock redlock = shop.getBean(Shop.class).redlock;
                 Object lettuce = shop.getBean(LettuceConnectionFactory.class).getClientConfiguration();
                 System.out.println(redlock.use(redlock.request("order"), (lease, signal) -> "locked") + ", pooled: "

@@ -50,8 +50,7 @@ final class KubernetesManifestsTest {
         environment.getPropertySources().addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
 
         assertThat(SpringOptions.read(environment, "camel.cluster.redlock", RedlockClusterService.class))
-                .containsOnlyKeys("nodes", "keyPrefix", "healthCheckMode", "healthCheckStartupLimit")
-                .containsEntry("healthCheckMode", "startup");
+                .containsOnlyKeys("nodes", "keyPrefix");
     }
 
     @Test
@@ -103,9 +102,7 @@ final class KubernetesManifestsTest {
                 .map(probe -> at(container, probe + "/httpGet/port").toString())
                 .containsOnly(properties.getProperty("management.server.port"));
         assertThat(at(container, "startupProbe/httpGet")).isEqualTo(at(container, "livenessProbe/httpGet"));
-        assertThat(properties)
-                .containsEntry("inbox", at(container, "volumeMounts/0/mountPath"))
-                .containsEntry("camel.cluster.redlock.health-check-startup-limit", "0");
+        assertThat(properties).containsEntry("inbox", at(container, "volumeMounts/0/mountPath"));
         assertThat(at(container, "volumeMounts/0/name")).isEqualTo(at(pod, "volumes/0/name"));
         assertThat(at(pod, "volumes/0/persistentVolumeClaim/claimName"))
                 .isEqualTo(at(shop, "PersistentVolumeClaim/metadata/name"));

@@ -143,7 +143,6 @@ final class NestedMastersIT {
                 .properties(
                         "locks=" + locks,
                         "camel.cluster.redlock.nodes=" + redis.addresses(),
-                        "camel.cluster.redlock.health-check-mode=startup",
                         "camel.cluster.redlock.enabled=" + !release.equals("old"))
                 .run();
         members.add(member);

@@ -4,7 +4,9 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNodes;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -26,10 +28,26 @@ final class ProbesIT {
     static class Application {}
 
     @Test
+    void byDefaultAnOutageLeavesARunningMemberReady() throws Exception {
+        try (ConfigurableApplicationContext spring = start("camel.cluster.redlock.ttl=1s")) {
+            ActuatorClient health = new ActuatorClient(spring).at("/actuator/health");
+            await().until(() -> spring.getBean(Redlock.class).hasQuorum()
+                    && health.get("/readiness").status() == 200);
+
+            redis.get(0).kill();
+
+            await().until(() -> !spring.getBean(Redlock.class).hasQuorum());
+            await().during(Duration.ofSeconds(2))
+                    .until(() -> health.get("/readiness").status() == 200);
+        }
+    }
+
+    @Test
     void anOutageFailsOnlyReadinessAndShowsNoAddress() throws Exception {
         try (ConfigurableApplicationContext spring = start(
                 "management.endpoint.health.probes.add-additional-paths=true",
                 "management.endpoint.health.show-details=always",
+                "camel.cluster.redlock.health-check-mode=readiness",
                 "camel.cluster.redlock.ttl=1s")) {
             ActuatorClient anybody = new ActuatorClient(spring).at("");
             await().until(() -> anybody.get("/readyz").status() == 200);

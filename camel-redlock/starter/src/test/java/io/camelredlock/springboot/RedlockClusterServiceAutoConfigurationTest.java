@@ -129,7 +129,7 @@ final class RedlockClusterServiceAutoConfigurationTest {
         application
                 .withPropertyValues(PREFIX + "nodes=r1:6379", PREFIX + "health-check-mode=")
                 .run(context -> assertThat(context.getBean(RedlockClusterService.class))
-                        .returns("readiness", RedlockClusterService::getHealthCheckMode));
+                        .returns("startup", RedlockClusterService::getHealthCheckMode));
     }
 
     @Test

@@ -51,7 +51,7 @@ final class RedlockComponentAutoConfigurationTest {
                                 .getComponent("redlock", RedlockComponent.class)
                                 .getConfiguration()
                                 .getHealthCheckMode())
-                        .isEqualTo("readiness"));
+                        .isEqualTo("startup"));
     }
 
     @Test

@@ -21,7 +21,6 @@ final class RedlockReadinessIndicatorTest {
             RedlockClusterService service = new RedlockClusterService();
             service.setNodes("127.0.0.1:1");
             service.setKeyPrefix("redlock:");
-            service.setHealthCheckMode("startup");
             service.setCamelContext(context);
             context.build();
             service.init();

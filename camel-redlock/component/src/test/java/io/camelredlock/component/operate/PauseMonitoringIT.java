@@ -80,8 +80,6 @@ final class PauseMonitoringIT extends OperatedMembers {
         awaitPaused(a, "orders");
 
         TestMember b = importer("b");
-        b.service.setHealthCheckMode("startup");
-        b.service.setHealthCheckStartupLimit(0);
         awaitPaused(up(b), "orders");
         HealthCheck health =
                 HealthCheckRegistry.get(b.context).getCheck("redlock").orElseThrow();

@@ -36,6 +36,7 @@ final class WithLockAotIT {
                 "--camel.cluster.redlock.enabled=true",
                 "--camel.cluster.redlock.key-prefix=redlock:",
                 "--camel.cluster.redlock.ttl=4s",
+                "--camel.cluster.redlock.health-check-mode=readiness",
                 "--spring.data.redis.url=redis://" + nodes.addresses(),
                 "--server.port=0",
                 "--server.address=127.0.0.1",

@@ -88,7 +88,7 @@ final class PropertiesAndEnvironmentTest {
                 "camel.cluster.redlock.preset", empty,
                 "camel.cluster.redlock.health-check-mode", empty));
 
-        assertThat(serviceOf(context).getHealthCheckMode()).isEqualTo("readiness");
+        assertThat(serviceOf(context).getHealthCheckMode()).isEqualTo("startup");
     }
 
     @Test
