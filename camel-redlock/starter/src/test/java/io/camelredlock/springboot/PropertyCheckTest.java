@@ -171,6 +171,14 @@ final class PropertyCheckTest {
                 .contains("1m30s");
     }
 
+    /** Camel may create the component as late as for its first exchange. */
+    @Test
+    void refusesSecondsWithoutAUnitBeforeTheComponentExists() {
+        with("camel.component.redlock.max-ttl", "30")
+                .withConfiguration(AutoConfigurations.of(RedlockComponentAutoConfiguration.class))
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("maxTtl: '30' has no unit"));
+    }
+
     @Test
     void refusesSecondsWithoutAUnitFromEverySource() throws IOException {
         for (ApplicationContextRunner mistaken : List.of(
