@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
+import io.camelredlock.component.fixture.CamelRelease;
 import io.camelredlock.component.internal.options.CapturedLog;
 import io.camelredlock.jedis.WireProtocol;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -35,12 +37,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cluster services that camel-main applications describe without code. */
 @Isolated("sets system properties")
+@Tag("camel-contract")
 final class PropertiesAndEnvironmentTest {
 
     @RegisterExtension
     final CapturedLog log = new CapturedLog();
 
     private final Main main = new Main();
+
+    /** From 4.22 on, Camel Main creates the service itself. */
+    static boolean weReadTheProperties() {
+        return !CamelRelease.isAtLeast("4.22");
+    }
 
     @AfterEach
     void stopMain() {
@@ -164,7 +172,7 @@ final class PropertiesAndEnvironmentTest {
     }
 
     @Test
-    @Tag("before-camel-4.22")
+    @EnabledIf("weReadTheProperties")
     void variablesOverrideOnlyFiles() throws Exception {
         CamelContext context = started(Map.of("camel.cluster.redlock.ttl", "5s"));
         Map<String, String> environment = Map.of(
@@ -270,7 +278,7 @@ final class PropertiesAndEnvironmentTest {
     }
 
     @Test
-    @Tag("before-camel-4.22")
+    @EnabledIf("weReadTheProperties")
     void aBeanOfTheRegistryWinsAndIsAddedOnce() throws Exception {
         RedlockClusterService bean = new RedlockClusterService();
         bean.setNodes(dead(1));
@@ -302,13 +310,13 @@ final class PropertiesAndEnvironmentTest {
 
     @ParameterizedTest
     @MethodSource("nothingUseful")
-    @Tag("before-camel-4.22")
+    @EnabledIf("weReadTheProperties")
     void thereIsNoServiceWithoutNodesOrIfItIsSwitchedOff(Map<String, String> properties) throws Exception {
         assertThat(started(properties).hasServices(RedlockClusterService.class)).isEmpty();
     }
 
     @Test
-    @Tag("before-camel-4.22")
+    @EnabledIf("weReadTheProperties")
     void anUnreadableSwitchStopsTheApplication() {
         assertThatThrownBy(() -> started(
                         Map.of("camel.cluster.redlock.nodes", dead(1), "camel.cluster.redlock.enabled", "\"true\"")))
