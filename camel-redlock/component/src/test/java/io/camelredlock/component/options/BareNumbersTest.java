@@ -67,6 +67,7 @@ final class BareNumbersTest {
         "to, redlock:order?operation=handover&handover-ttl=900, handoverTtl",
         "to, redlock:order?TIMEOUT=RAW(900), TIMEOUT",
         "toD, redlock:order?timeout={{wait}}, timeout",
+        "toD, redlock:order-${header.id}?timeout=900, timeout",
         "recipientList, redlock:order?timeout=900, timeout",
         "handler, redlock:order?timeout=900, timeout"
     })
@@ -118,7 +119,7 @@ final class BareNumbersTest {
 
     /** A refusal of a computed URI would fail an exchange, and not the start. */
     @Test
-    void clearValuesSettersAndComputedUrisStay() throws Exception {
+    void clearValuesSettersAndComputedValuesStay() throws Exception {
         RedlockPolicy policy = new RedlockPolicy();
         policy.setResource("order");
         policy.setTimeout(30L);
@@ -129,7 +130,6 @@ final class BareNumbersTest {
                 .to("redlock:a?timeout=30ms&ttl=5000&minHold=30")
                 .to("redlock:b?timeout=0")
                 .to("seda:other?timeout=30")
-                .toD("redlock:order-${header.id}?timeout=30")
                 .toD("redlock:order?timeout=${header.wait}")
                 .policy(policy)
                 .log("locked"));

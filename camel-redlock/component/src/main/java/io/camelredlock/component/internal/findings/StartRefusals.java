@@ -27,7 +27,7 @@ final class StartRefusals {
         outline.root()
                 .nested()
                 .flatMap(step -> step.targets.stream())
-                .forEach(target -> StepUris.fixedOptionsOf(context, target)
+                .forEach(target -> StepUris.writtenOptionsOf(context, target)
                         .forEach((option, value) ->
                                 refuseBareNumber(id, StringHelper.dashToCamelCase(option), String.valueOf(value))));
         for (Risk risk : SharedJobNames.of(outline)) {
