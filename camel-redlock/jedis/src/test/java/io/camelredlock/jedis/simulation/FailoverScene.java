@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -238,9 +239,13 @@ final class FailoverScene {
             return lease != null && lease.isValid();
         }
 
-        /** Stops in order, which takes a moment. */
+        /** Gives up its lease and its leadership, and closes its engine. That takes a moment. */
         void stop() {
-            clock.receive(() -> OrderlyStop.begin(redlock));
+            clock.receive(() -> {
+                Optional.ofNullable(lease).ifPresent(Lease::releaseAsync);
+                election.stop(CompletableFuture.completedFuture(null));
+                OrderlyStop.begin(redlock);
+            });
             pass(200);
             kill();
         }
