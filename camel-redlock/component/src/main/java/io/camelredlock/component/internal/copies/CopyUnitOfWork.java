@@ -61,6 +61,7 @@ public final class CopyUnitOfWork implements InvocationHandler {
     private volatile @Nullable UnitOfWork unit;
     private volatile boolean inStep;
     private volatile boolean ended;
+    private volatile boolean isOfSequentialParts;
 
     public CopyUnitOfWork(Exchange copy, Receiver receiver, boolean endsWithRoute) {
         this.copy = copy;
@@ -74,6 +75,21 @@ public final class CopyUnitOfWork implements InvocationHandler {
         CopyUnitOfWork standIn = new CopyUnitOfWork(whole, (copy, shared, none) -> {}, false);
         standIn.ended = true;
         return standIn.unit();
+    }
+
+    /** Returns such a stand-in for {@link SharedSends}, which a {@link UnitReference} takes for the unit behind it. */
+    public static UnitOfWork forSequentialParts(Exchange whole) {
+        UnitOfWork unit = forSeveralThreads(whole);
+        ((CopyUnitOfWork) Proxy.getInvocationHandler(unit)).isOfSequentialParts = true;
+        return unit;
+    }
+
+    static UnitOfWork behindSequentialParts(UnitOfWork unit) {
+        return unit instanceof Proxy
+                        && Proxy.getInvocationHandler(unit) instanceof CopyUnitOfWork standIn
+                        && standIn.isOfSequentialParts
+                ? standIn.shared
+                : unit;
     }
 
     /** Returns the unit of work that Camel has created. */

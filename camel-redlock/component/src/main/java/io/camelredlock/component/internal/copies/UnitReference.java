@@ -22,11 +22,11 @@ public final class UnitReference extends WeakReference<@Nullable UnitOfWork> {
     }
 
     public static UnitReference to(@Nullable UnitOfWork unit) {
-        return unit == null ? NONE : new UnitReference(unit);
+        return unit == null ? NONE : new UnitReference(CopyUnitOfWork.behindSequentialParts(unit));
     }
 
     /** Compares by identity. Null matches only if there has never been a unit. */
     public boolean is(@Nullable UnitOfWork other) {
-        return other == null ? equals(NONE) : refersTo(other);
+        return other == null ? equals(NONE) : refersTo(CopyUnitOfWork.behindSequentialParts(other));
     }
 }

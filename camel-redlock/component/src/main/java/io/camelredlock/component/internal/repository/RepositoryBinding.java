@@ -68,7 +68,12 @@ public final class RepositoryBinding {
     public boolean add(Exchange exchange, String key) {
         Optional<IdempotentConsumerStep.Block> block = IdempotentConsumerStep.takeBlockOf(bean);
         if (!isFromPoll(exchange)) {
-            return keys().add(exchange, key, block);
+            boolean isTaken = keys().add(exchange, key, block);
+            if (!isTaken && block.isPresent()) {
+                // With this note of an earlier attempt, Camel 4.24 would run the block without the key.
+                exchange.removeProperties("CamelIdempotentConsumerKeyOwner-*");
+            }
+            return isTaken;
         }
         FolderOptions.ofLocalFile(exchange)
                 .filter(folder -> canSkipFinished(folder) && !FinishedFileFilter.isInstalledIn(folder))

@@ -56,7 +56,7 @@ final class SharedSendsStep extends DelegateAsyncProcessor {
         if (shared == null || SharedSends.hasStandIn(whole)) {
             return super.process(whole, callback);
         }
-        whole.getExchangeExtension().setUnitOfWork(CopyUnitOfWork.forSeveralThreads(whole));
+        whole.getExchangeExtension().setUnitOfWork(CopyUnitOfWork.forSequentialParts(whole));
         return super.process(whole, done -> {
             whole.getExchangeExtension().setUnitOfWork(shared);
             callback.done(done);

@@ -65,7 +65,8 @@ public final class Witness {
 
     private void noteEach(String prefix, Map<String, ?> entries, Exchange exchange) {
         entries.forEach((key, value) -> {
-            if (!key.startsWith("CamelRedlock")) {
+            // Camel 4.24 leaves the second kind after any idempotentConsumer that has failed.
+            if (!key.startsWith("CamelRedlock") && !key.startsWith("CamelIdempotentConsumerKeyOwner")) {
                 Object general = exchange.getExchangeId().equals(value) ? "this exchange" : value;
                 note(prefix + key, TIMES.contains(key) ? "a time" : general);
             }
