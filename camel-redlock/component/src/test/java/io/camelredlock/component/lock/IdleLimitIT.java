@@ -138,7 +138,7 @@ final class IdleLimitIT extends OneLockContext {
         assertThat(endingAtLimit())
                 .allSatisfy(name -> assertThat(of(name).get(0).loss().map(Loss::reason))
                         .as(name)
-                        .contains(reasonOfEnd(name)));
+                        .hasValueSatisfying(reason -> assertThat(reason).isIn(reasonsOfEnd(name))));
     }
 
     private static List<String> endingAtLimit() {
@@ -147,11 +147,11 @@ final class IdleLimitIT extends OneLockContext {
                 : Stream.concat(ENDING.stream(), DISCARDED.stream()).toList();
     }
 
-    /** Camel 4.24 completes an exchange that waits in the delay of a removed route. */
-    private static Loss.Reason reasonOfEnd(String name) {
-        return name.equals("removed-delay") && CamelRelease.isAtLeast("4.24")
-                ? Loss.Reason.RELEASED
-                : Loss.Reason.HELD_TOO_LONG;
+    /** Camel 4.24 completes the exchanges of a removed route, which may come before the limit. */
+    private static List<Loss.Reason> reasonsOfEnd(String name) {
+        return name.startsWith("removed-") && CamelRelease.isAtLeast("4.24")
+                ? List.of(Loss.Reason.RELEASED, Loss.Reason.HELD_TOO_LONG)
+                : List.of(Loss.Reason.HELD_TOO_LONG);
     }
 
     private void noteLeases() {
