@@ -41,7 +41,7 @@ final class SpringBoot implements Platform {
             "spring.artemis.broker-url",
             "artemis|jms",
             "spring.rabbitmq.port",
-            "amqp");
+            "rabbitmq");
 
     @EnableAutoConfiguration
     static class Shop {}
