@@ -18,6 +18,7 @@ import org.apache.camel.spi.Synchronization;
 import org.apache.camel.spi.SynchronizationRouteAware;
 import org.apache.camel.spi.SynchronizationVetoable;
 import org.apache.camel.spi.UnitOfWork;
+import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,9 @@ public final class CopyUnitOfWork implements InvocationHandler {
     interface SendListener {
         void sent(Exchange queued);
     }
+
+    /** A completion that no stand-in keeps or passes on. */
+    static final Synchronization IGNORED = new SynchronizationAdapter();
 
     private final Exchange copy;
     private final Receiver receiver;
@@ -172,7 +176,7 @@ public final class CopyUnitOfWork implements InvocationHandler {
         if (name.startsWith("handoverSynchronization")) { // Camel 4.24 takes null for an unknown result
             handOver((Exchange) arguments[0], arguments.length > 1 ? arguments[1] : null);
             return null;
-        } else if (name.equals("addSynchronization") && arguments[0] == SharedSends.IGNORED) {
+        } else if (name.equals("addSynchronization") && arguments[0] == IGNORED) {
             return null;
         } else if (name.equals("addSynchronization") && !ended) {
             return completions.add((Synchronization) arguments[0]);

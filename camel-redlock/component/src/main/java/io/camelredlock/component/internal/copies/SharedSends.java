@@ -4,9 +4,7 @@ package io.camelredlock.component.internal.copies;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangeExtension;
-import org.apache.camel.spi.Synchronization;
 import org.apache.camel.spi.UnitOfWork;
-import org.apache.camel.support.SynchronizationAdapter;
 
 /**
  * Lets a {@link QueueFollower} hear the sends of a part in a shared unit of work, so that its lock lasts for the queued
@@ -22,14 +20,12 @@ public final class SharedSends {
     public static final boolean ARE_HIDDEN = Stream.of(ExchangeExtension.class.getMethods())
             .anyMatch(method -> method.getName().equals("setSharedUnitOfWork"));
 
-    static final Synchronization IGNORED = new SynchronizationAdapter();
-
     private SharedSends() {}
 
     /** Makes Camel report the next send of the exchange, if that is such a part. */
     public static void expect(Exchange part) {
         if (ARE_HIDDEN && hasStandIn(part)) {
-            part.getExchangeExtension().addOnCompletion(IGNORED);
+            part.getExchangeExtension().addOnCompletion(CopyUnitOfWork.IGNORED);
         }
     }
 
