@@ -25,6 +25,7 @@ import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.PreUpdate;
 import jakarta.persistence.Version;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -128,6 +129,7 @@ final class BoxOffice implements AutoCloseable {
 
         int sold;
         Instant opening;
+        BigDecimal price;
 
         @ManyToOne(fetch = FetchType.LAZY)
         Concert finale;

@@ -12,6 +12,7 @@ import io.camelredlock.springboot.lock.BoxOffice.Poster;
 import io.camelredlock.springboot.lock.BoxOffice.Sales;
 import io.camelredlock.springboot.lock.BoxOffice.Seat;
 import io.camelredlock.springboot.lock.BoxOffice.Tour;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,13 +186,78 @@ final class ReloadedEntityIT {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"request", "transaction"})
+    void aValueThatTheDatabaseHasRoundedIsNoChange(String caller) {
+        String name = newFestival();
+        in(caller, () -> {
+            Festival festival = office.entities.find(Festival.class, name);
+            office.inTransaction(() -> {
+                festival.opening = Instant.ofEpochSecond(1, 123_456_789);
+                festival.price = new BigDecimal("9.996");
+                office.entities.flush();
+            });
+            List<Act> acts = festival.acts;
+
+            sales.change(name, () -> assertThat((Object) festival.acts).isSameAs(acts));
+            festival.sell();
+            sales.change(name, () -> assertThat(festival.sold).isOne());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"opening = dateadd(microsecond, 1, opening)", "price = price + 0.01"})
+    void theSmallestChangeOfSuchAValueCounts(String change) {
+        String name = newFestival();
+        office.database.update("update festival set opening = now(), price = 10 where name = ?", name);
+        office.inRequest(() -> {
+            office.entities.find(Festival.class, name).sell();
+            office.database.update("update festival set " + change + " where name = ?", name);
+
+            assertThatThrownBy(() -> sales.change(name, () -> {}))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"request, method", "transaction, method", "transaction, caller"})
+    void aChangeToACollectionThatTheReloadHasReplacedFailsTheCommit(String caller, String changer) {
+        Runnable work = () -> {
+            List<String> guests = office.find(id).guests;
+            Hibernate.initialize(guests);
+            sellElsewhere(id);
+
+            sales.sell(id, changer.equals("method") ? () -> guests.add("Ada") : () -> {});
+            if (changer.equals("caller")) {
+                guests.add("Ada");
+            }
+        };
+
+        assertThatThrownBy(() -> in(caller, work))
+                .isInstanceOf(OptimisticLockingFailureException.class)
+                .hasMessageContainingAll("Sales.sell", "Concert.guests");
+    }
+
     @Test
-    void aValueThatTheDatabaseHasRoundedIsNoConflict() {
+    void aCollectionThatIsTakenFromTheReloadedEntityIsSaved() {
+        office.inTransaction(() -> {
+            Concert early = office.find(id);
+            Hibernate.initialize(early.guests);
+            sellElsewhere(id);
+
+            sales.sell(id, () -> early.guests.add("Ada"));
+        });
+        office.inRequest(() -> assertThat(office.find(id).guests).containsExactly("Ada"));
+    }
+
+    @Test
+    void aRowThatTheTransactionHasWrittenIsNoConflict() {
         String name = newFestival();
         office.inTransaction(() -> {
             Festival festival = office.entities.find(Festival.class, name);
-            festival.opening = Instant.ofEpochSecond(1, 123_456_789);
+            festival.price = BigDecimal.ONE;
             office.entities.flush();
+            office.entities.createQuery("update Festival set price = 2").executeUpdate();
             festival.sell();
 
             sales.change(name, festival::sell);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
+import io.camelredlock.component.internal.transaction.SpringTransactions;
+import io.camelredlock.component.internal.transaction.WatchedTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,13 +45,35 @@ record EntityReload(SessionImplementor session, LockedMethod method) {
             }
         }
         outdated.stream().filter(this::cascades).findFirst().ifPresent(this::saveOtherChanges);
-        outdated.forEach(session::refresh);
+        if (!outdated.isEmpty()) {
+            refresh(outdated);
+        }
         return compared;
+    }
+
+    /** The application may still have a collection that the refresh replaces, and nobody would save its changes. */
+    private void refresh(List<Object> outdated) {
+        List<PersistentCollection<?>> replaced = new ArrayList<>();
+        context().forEachCollectionEntry((collection, _) -> replaced.add(collection), false);
+        outdated.forEach(session::refresh);
+        replaced.removeIf(collection -> context().getCollectionEntry(collection) != null);
+        WatchedTransaction transaction = SpringTransactions.current();
+        if (transaction != null && !transaction.readOnly) {
+            transaction.beforeCommit(() -> replaced.forEach(this::refuseChange));
+        }
+    }
+
+    private void refuseChange(PersistentCollection<?> replaced) {
+        if (replaced.isDirty()) {
+            throw new OptimisticLockingFailureException(method + " has reloaded an entity whose row had changed, so a"
+                    + " change to the former collection " + replaced.getRole() + " would be lost. Take the collection"
+                    + " from its entity inside the method, or after the call.");
+        }
     }
 
     /**
      * Throws if the caller has changed the entity. If the transaction has written or locked the row, though, the
-     * difference is its own work, such as a time that the database has rounded.
+     * difference is its own work, such as a value that a trigger has set.
      */
     private boolean mayRefresh(Object entity, EntityEntry entry) {
         if (!hasUnsavedChanges(entity, entry)) {

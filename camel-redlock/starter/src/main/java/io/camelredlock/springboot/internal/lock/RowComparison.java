@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -33,6 +37,7 @@ record RowComparison(SessionImplementor session, EntityEntry entry) {
         List<Value> row = read();
         int[] changed = IntStream.range(0, row.size())
                 .filter(i -> differ(loaded.get(i), row.get(i)))
+                .filter(i -> !isRounded(loaded.get(i).content(), row.get(i).content()))
                 .toArray();
         List<Value> again = changed.length == 0 ? List.of() : read();
         return !again.isEmpty() && IntStream.of(changed).anyMatch(i -> !differ(row.get(i), again.get(i)));
@@ -42,6 +47,27 @@ record RowComparison(SessionImplementor session, EntityEntry entry) {
         return !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(first.content())
                 && !LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(second.content())
                 && !first.type().isEqual(first.content(), second.content(), session.getFactory());
+    }
+
+    /**
+     * Whether the stored value is the written one with fewer digits. A session keeps what it has written, such as the
+     * nanoseconds of {@code Instant.now()}, which few databases store.
+     */
+    private static boolean isRounded(@Nullable Object written, @Nullable Object stored) {
+        if (written instanceof BigDecimal exact && stored instanceof BigDecimal number) {
+            return exact.scale() > number.scale()
+                    && exact.subtract(number).abs().compareTo(number.ulp()) < 0;
+        }
+        if (written instanceof Temporal exact
+                && stored instanceof Temporal time
+                && time.isSupported(ChronoField.NANO_OF_SECOND)) {
+            // Columns keep seconds, milliseconds or microseconds.
+            int nanos = time.get(ChronoField.NANO_OF_SECOND);
+            return IntStream.of(1_000_000_000, 1_000_000, 1_000)
+                    .filter(unit -> nanos % unit == 0)
+                    .anyMatch(unit -> Duration.between(exact, time).abs().compareTo(Duration.ofNanos(unit)) < 0);
+        }
+        return false;
     }
 
     /** Empty if the row is gone, or belongs to an entity of another subclass now. */
