@@ -4,6 +4,7 @@ package io.camelredlock.springboot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.core.Redlock;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -106,6 +108,31 @@ final class CamelBeansIT {
     @Test
     void camelCallsEachOnceIfTheApplicationAlsoAddsPoliciesAndInterceptorsByHand() {
         assertThatCamelCallsEachOnce(new ApplicationContextRunner().withUserConfiguration(ByHand.class));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class ServiceFirst {
+        /** Makes Spring create the service first, and Camel's context amid that. */
+        @Bean
+        Orders orders(RedlockClusterService service) {
+            return new Orders();
+        }
+
+        @Bean
+        LambdaRouteBuilder routes(Orders orders) {
+            return routes -> routes.from(routes.endpoint("master:orders:timer:once?delay=0&repeatCount=1"))
+                    .process(_ -> orders.callers.add("leader"));
+        }
+    }
+
+    @Test
+    void routeBuilderFindsAServiceThatSpringHasCreatedBeforeCamel() {
+        new ApplicationContextRunner()
+                .withUserConfiguration(ServiceFirst.class)
+                .withPropertyValues("camel.cluster.redlock.nodes=embedded")
+                .run(context -> await().untilAsserted(() ->
+                        assertThat(context.getBean(Orders.class).callers).contains("leader")));
     }
 
     private static void assertThatCamelCallsEachOnce(ApplicationContextRunner application) {

@@ -65,7 +65,7 @@ public final class EngineOwner {
         return component.redlock();
     }
 
-    private static void add(RedlockClusterService service, CamelContext context) {
+    public static void add(RedlockClusterService service, CamelContext context) {
         try {
             if (!context.hasService(service)) {
                 context.addService(service);
