@@ -34,25 +34,43 @@ final class PermitCall {
      * callers although there is room for them.
      */
     void tryEach(List<LeaseRequest> permits) {
-        tryEach(permits, null);
+        tryEach(permits, null, this::giveUp);
     }
 
-    private void tryEach(List<LeaseRequest> untried, @Nullable Throwable pending) {
+    /** Like {@link #tryEach(List)}, but goes on with {@code otherwise} if it gets no permit, whatever the reason. */
+    void tryEach(List<LeaseRequest> permits, Runnable otherwise) {
+        tryEach(permits, null, _ -> {
+            try {
+                otherwise.run();
+            } catch (RuntimeException failure) { // Nobody else would see it, and the caller would wait for ever.
+                fail(failure);
+            }
+        });
+    }
+
+    private void tryEach(
+            List<LeaseRequest> untried, @Nullable Throwable pending, Consumer<@Nullable Throwable> ifNone) {
         Optional<LeaseRequest> next = result.isDone() ? Optional.empty() : locks.choose(untried);
-        if (next.isEmpty() && pending != null) {
-            fail(pending);
-        } else if (next.isEmpty()) {
-            deliver(() -> result.complete(Optional.empty()));
+        if (next.isEmpty()) {
+            ifNone.accept(pending);
         } else {
             List<LeaseRequest> rest =
                     untried.stream().filter(other -> !other.equals(next.get())).toList();
-            follow(locks.acquire(next.get()), () -> tryEach(rest, pending), failure -> {
+            follow(locks.acquire(next.get()), () -> tryEach(rest, pending, ifNone), failure -> {
                 if (failure instanceof TakeoverPendingException) {
-                    tryEach(rest, failure);
+                    tryEach(rest, failure, ifNone);
                 } else {
-                    fail(failure);
+                    ifNone.accept(failure);
                 }
             });
+        }
+    }
+
+    private void giveUp(@Nullable Throwable failure) {
+        if (failure == null) {
+            deliver(() -> result.complete(Optional.empty()));
+        } else {
+            fail(failure);
         }
     }
 
