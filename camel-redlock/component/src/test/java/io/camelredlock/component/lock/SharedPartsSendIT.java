@@ -9,7 +9,9 @@ import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.core.Lease;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePattern;
+import org.apache.camel.ProducerTemplate;
 import org.apache.camel.builder.Builder;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +35,18 @@ final class SharedPartsSendIT extends OneLockContext {
                                         .parallelProcessing(parallel)
                                         .to(QUEUE)),
                         shape(
+                                "routing slip, parallel=" + parallel,
+                                route -> route.split(Builder.constant("1"))
+                                        .shareUnitOfWork()
+                                        .parallelProcessing(parallel)
+                                        .routingSlip(Builder.constant(QUEUE + "," + QUEUE))),
+                        shape(
+                                "two sends of one processor, parallel=" + parallel,
+                                route -> route.split(Builder.constant("1"))
+                                        .shareUnitOfWork()
+                                        .parallelProcessing(parallel)
+                                        .process(SharedPartsSendIT::sendTwice)),
+                        shape(
                                 "multicast, parallel=" + parallel,
                                 route -> route.multicast()
                                         .shareUnitOfWork()
@@ -43,6 +57,13 @@ final class SharedPartsSendIT extends OneLockContext {
                                 route -> route.recipientList(Builder.constant(QUEUE + "," + QUEUE))
                                         .shareUnitOfWork()
                                         .parallelProcessing(parallel))));
+    }
+
+    private static void sendTwice(Exchange part) throws Exception {
+        try (ProducerTemplate template = part.getContext().createProducerTemplate()) {
+            template.send(QUEUE, part);
+            template.send(QUEUE, part);
+        }
     }
 
     private static Arguments shape(String name, Consumer<RouteDefinition> parts) {

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.copies;
 
+import io.camelredlock.component.internal.camel.ContextPlugins;
 import java.util.stream.Stream;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangeExtension;
+import org.apache.camel.spi.CamelEvent;
 import org.apache.camel.spi.UnitOfWork;
+import org.apache.camel.support.SimpleEventNotifierSupport;
 
 /**
  * Lets a {@link QueueFollower} hear the sends of a part in a shared unit of work, so that its lock lasts for the queued
@@ -22,6 +26,11 @@ public final class SharedSends {
 
     private SharedSends() {}
 
+    /** Prepares each later send in the context too, because one step can make several, and a recipient is no step. */
+    public static void expectIn(CamelContext context) {
+        ContextPlugins.once(context, Sends.class, Sends::new, context.getManagementStrategy()::addEventNotifier);
+    }
+
     /** Makes Camel report the next send of the exchange, if that is such a part. */
     public static void expect(Exchange part) {
         if (ARE_HIDDEN && hasStandIn(part)) {
@@ -33,5 +42,21 @@ public final class SharedSends {
     public static boolean hasStandIn(Exchange exchange) {
         UnitOfWork unit = exchange.getUnitOfWork();
         return unit != null && CopyUnitOfWork.behind(unit) != unit;
+    }
+
+    private static final class Sends extends SimpleEventNotifierSupport {
+
+        Sends() {
+            setupIgnore(true);
+            setIgnoreExchangeEvents(false);
+            setIgnoreExchangeSendingEvents(false);
+        }
+
+        @Override
+        public void notify(CamelEvent event) {
+            if (event instanceof CamelEvent.ExchangeSendingEvent sending) {
+                expect(sending.getExchange());
+            }
+        }
     }
 }

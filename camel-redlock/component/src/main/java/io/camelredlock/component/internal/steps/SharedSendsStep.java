@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.copies.SharedSends;
 import io.camelredlock.component.internal.outline.StepDefinitions;
 import java.util.Optional;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.processor.MulticastProcessor;
@@ -25,29 +26,20 @@ final class SharedSendsStep extends DelegateAsyncProcessor {
     }
 
     /** Returns any other step unchanged, and every step on a release of Camel that hides no send. */
-    static Processor of(Processor plain, Processor step) {
+    static Processor of(CamelContext context, Processor plain, Processor step) {
         if (!SharedSends.ARE_HIDDEN) {
             return step;
         }
         Optional<RecipientList> list = StepDefinitions.recipientListIn(plain).filter(RecipientList::isShareUnitOfWork);
-        list.ifPresent(SharedSendsStep::expectSends);
-        boolean needsStandIn = plain instanceof TopicLoadBalancer
-                || (plain instanceof MulticastProcessor parts
-                        && parts.isShareUnitOfWork()
-                        && !parts.isParallelProcessing())
-                || list.filter(recipients -> !recipients.isParallelProcessing()).isPresent();
-        return needsStandIn ? new SharedSendsStep(step) : step;
-    }
-
-    /** The send to a recipient is no step. */
-    private static void expectSends(RecipientList list) {
-        Processor ofUser = list.getOnPrepare();
-        list.setOnPrepare(part -> {
-            SharedSends.expect(part);
-            if (ofUser != null) {
-                ofUser.process(part);
-            }
-        });
+        MulticastProcessor parts = plain instanceof MulticastProcessor all && all.isShareUnitOfWork() ? all : null;
+        if (parts == null && list.isEmpty() && !(plain instanceof TopicLoadBalancer)) {
+            return step;
+        }
+        SharedSends.expectIn(context);
+        boolean isParallel = parts != null
+                ? parts.isParallelProcessing()
+                : list.filter(RecipientList::isParallelProcessing).isPresent();
+        return isParallel ? step : new SharedSendsStep(step);
     }
 
     @Override

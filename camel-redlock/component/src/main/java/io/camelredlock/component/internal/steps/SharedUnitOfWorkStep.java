@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.outline.StepDefinitions;
 import io.camelredlock.component.internal.work.ExchangeHolds;
 import io.camelredlock.component.internal.work.ExchangeWork;
 import org.apache.camel.AsyncCallback;
+import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.processor.Enricher;
@@ -35,8 +36,8 @@ final class SharedUnitOfWorkStep extends DelegateAsyncProcessor {
     }
 
     /** Wraps the steps of the first two rows, and leaves any other to {@link SharedSendsStep}. */
-    static Processor of(Processor plain, Processor given) {
-        Processor step = SharedSendsStep.of(plain, given);
+    static Processor of(CamelContext context, Processor plain, Processor given) {
+        Processor step = SharedSendsStep.of(context, plain, given);
         if (plain instanceof MulticastProcessor parts && parts.isShareUnitOfWork()) {
             return new SharedUnitOfWorkStep(step, !parts.isParallelProcessing());
         }
