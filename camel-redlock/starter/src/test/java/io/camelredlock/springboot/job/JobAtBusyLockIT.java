@@ -93,6 +93,12 @@ final class JobAtBusyLockIT {
         public void annotation() throws Exception {
             ask("annotation", stock::update);
         }
+
+        @Scheduled(fixedRate = 10_000, timeUnit = DAYS)
+        @OncePerTick("permit")
+        public void permit() throws Exception {
+            ask("permit", stock::updateWithPermit);
+        }
     }
 
     static class Others extends Asking {
@@ -104,12 +110,6 @@ final class JobAtBusyLockIT {
         @OncePerTick("use")
         public void use() throws Exception {
             ask("use", () -> redlock.use(redlock.request("stock", "use"), (_, _) -> true));
-        }
-
-        @Scheduled(fixedRate = 10_000, timeUnit = DAYS)
-        @OncePerTick("permit")
-        public void permit() throws Exception {
-            ask("permit", stock::updateWithPermit);
         }
 
         @Scheduled(fixedRate = 10_000, timeUnit = DAYS)
@@ -220,18 +220,19 @@ final class JobAtBusyLockIT {
         occupyStock();
         ConfigurableApplicationContext member = members.start(
                 List.of(Stock.class, Daily.class, Routes.class),
+                THREADS,
                 "spring.lifecycle.timeout-per-shutdown-phase=10m",
                 "camel.main.shutdown-timeout=600");
-        members.awaitNotes("asks", 5);
+        members.awaitNotes("asks", 6);
         soon().atMost(LONG)
                 .during(RedlockOptions.DEFAULT_TIMEOUT.plusSeconds(5))
                 .until(() -> true);
-        assertThat(ways("gave up ")).doesNotContain("annotation", "step", "bean");
+        assertThat(ways("gave up ")).doesNotContain("annotation", "permit", "step", "bean");
 
         Thread stop = Thread.startVirtualThread(member::close);
 
         soon().until(() -> !stop.isAlive());
-        assertThat(ways("gave up ")).contains("annotation", "step", "bean");
+        assertThat(ways("gave up ")).contains("annotation", "permit", "step", "bean");
     }
 
     private List<String> ways(String outcome) {
