@@ -245,6 +245,7 @@ class OneFailureTest {
                 scene.lead();
                 Lease lease = scene.held();
                 scene.failure.arm();
+                scene.call(lease::releaseAsync); // The close waits for it, and leaves the leadership to expire.
                 scene.call(scene.redlock::end);
                 scene.pass(TTL.multipliedBy(2));
                 scene.checkFutures();

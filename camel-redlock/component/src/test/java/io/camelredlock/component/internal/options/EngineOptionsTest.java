@@ -253,7 +253,7 @@ final class EngineOptionsTest {
     }
 
     @ParameterizedTest(name = "{0} is {1} ms")
-    @CsvSource({"5000,5000", "5s,5000", "1m30s,90000", "250,250"})
+    @CsvSource({"5000,5000", "5s,5000", "1m30s,90000", "250ms,250"})
     void durationsAreMillisecondsOrHaveTheirUnit(String text, long millis) {
         context.build();
         PropertyConfigurer configurer = PluginHelper.getConfigurerResolver(context)

@@ -59,9 +59,9 @@ final class EvictionIT {
         evictAll();
 
         assertThat(redis.keys("*job*")).isEmpty();
-        assertThatThrownBy(() -> Engines.hold(running, "job")).hasCauseInstanceOf(TakeoverPendingException.class);
+        assertThatThrownBy(() -> running.tryAcquire("job")).isInstanceOf(TakeoverPendingException.class);
         Redlock newcomer = engines.connected(nodes, TTL);
-        assertThatThrownBy(() -> Engines.hold(newcomer, "job")).hasCauseInstanceOf(TakeoverPendingException.class);
+        assertThatThrownBy(() -> newcomer.tryAcquire("job")).isInstanceOf(TakeoverPendingException.class);
         assertThat(newcomer.nodes().get(0).doubt()).contains("evicted", "maxmemory");
         assertThat(first.isValid()).isTrue();
     }
