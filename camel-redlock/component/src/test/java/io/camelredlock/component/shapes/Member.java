@@ -6,6 +6,7 @@ import io.camelredlock.component.RedlockClusterView;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.component.internal.drain.MasterDelegate;
 import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.component.internal.engine.FeatureCounters;
 import io.camelredlock.testkit.RedisNodes;
@@ -63,9 +64,12 @@ final class Member {
         return views.get(played.name());
     }
 
-    /** Whether the {@code master:} route of the case is running here. */
-    boolean leads(ShapeCase played) throws ReflectiveOperationException {
-        return view(played).getLocalMember().isLeader() && member.consumes(played.name());
+    /** Whether the {@code master:} route of the case is running here. A consumer that still starts drops a message. */
+    boolean leads(ShapeCase played) {
+        return view(played).getLocalMember().isLeader()
+                && MasterDelegate.of(member.context.getRoute(played.name()))
+                        .map(MasterDelegate::connectedDelegate)
+                        .isPresent();
     }
 
     boolean holdsALeaseOf(ShapeCase played) {
