@@ -98,7 +98,7 @@ final class StopAndWarningsIT {
         shop.spring.close();
 
         assertThat(shop.key(way)).isPresent();
-        assertThat(shop.key("acquired")).isEmpty();
+        assertThat(shop.key("acquired")).isPresent();
         mayEnd.complete(null);
         assertThatThrownBy(call::join).hasCauseInstanceOf(LeaseLostException.class);
     }

@@ -48,7 +48,7 @@ final class StopTwinsIT {
                         .compare(played, spring -> spring.getBean(Redlock.class).close()))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContainingAll(
-                        "ACQUIRE overlaps: [false] became [true]",
+                        "ACQUIRE is free: [true] became [false]",
                         "ACQUIRE second: [finished] became [RedlockClosedException]");
     }
 
