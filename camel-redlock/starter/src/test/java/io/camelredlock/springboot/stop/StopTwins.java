@@ -51,14 +51,12 @@ final class StopTwins {
                             && found.aspect().endsWith("second")
                             && found.with().equals(List.of("RedlockClosedException")))
             .allow(
-                    "The stop does not wait for `unlock`. The lock is left to expire.",
+                    "The stop does not wait for `unlock`, or for the release of a lease from `acquire`. The lock is left"
+                            + " to expire.",
                     (played, found) -> outlastsEngine(played)
-                            && (found.aspect().equals("LOCK is free")
+                            && (found.aspect().matches("(LOCK|ACQUIRE) is free")
                                     || (found.aspect().equals("LOCK first")
-                                            && found.with().equals(List.of("LeaseLostException")))))
-            .allow(
-                    "The engine releases a lease from `acquire`, although its work may still run.",
-                    (played, found) -> outlastsEngine(played) && found.aspect().equals("ACQUIRE overlaps"));
+                                            && found.with().equals(List.of("LeaseLostException")))));
 
     /** Without locks all ways are the same, so one run serves them all. */
     private final Map<List<Object>, Board> withoutLocks = new ConcurrentHashMap<>();
