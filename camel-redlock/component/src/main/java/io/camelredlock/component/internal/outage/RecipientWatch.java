@@ -13,9 +13,11 @@ import org.apache.camel.support.SynchronizationAdapter;
  */
 public final class RecipientWatch extends SynchronizationAdapter {
 
+    private final SourceRoute source;
     private final ItemShare whole;
 
-    private RecipientWatch(ItemShare whole) {
+    private RecipientWatch(SourceRoute source, ItemShare whole) {
+        this.source = source;
         this.whole = whole;
     }
 
@@ -26,8 +28,8 @@ public final class RecipientWatch extends SynchronizationAdapter {
         list.setOnPrepare(part -> {
             SourceRoute source = list.isShareUnitOfWork() ? null : routes.find(part);
             ItemShare whole = source != null && source.givesBack() ? source.origins.carriedShare(part) : null;
-            if (whole != null) {
-                part.getExchangeExtension().addOnCompletion(new RecipientWatch(whole));
+            if (source != null && whole != null) {
+                part.getExchangeExtension().addOnCompletion(new RecipientWatch(source, whole));
             }
             if (ofUser != null) {
                 ofUser.process(part);
@@ -38,7 +40,8 @@ public final class RecipientWatch extends SynchronizationAdapter {
     @Override
     public void onDone(Exchange part) {
         Exception thrown = OurFailures.in(part.getException());
-        Exception ours = thrown != null ? thrown : GiveBack.takenByCatchAll(part);
+        Exception ours =
+                thrown != null ? thrown : GiveBack.takenByCatchAll(part, whole.of(part.getExchangeId()), source);
         if (ours != null) {
             whole.failureOfRecipient = ours;
         }
