@@ -94,6 +94,30 @@ class ItemsInDoubtIT extends OneItem {
         assertThat(entriesAtEnd()).contains("taken order");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"repeatCount=1", "filterFile=${date:now:yyyy} > 2000"})
+    void soDoesAFileThatNoLaterPollMayFind(String option) throws Exception {
+        start("file:" + inbox + "?" + option, route -> loseLockOnceAndStore(withDeadLetters(route)));
+
+        assertThat(entriesAtEnd()).anyMatch(entry -> entry.startsWith("taken"));
+    }
+
+    @Test
+    void soDoesTheFileOfATimerThatFiresOnce() throws Exception {
+        start(
+                "timer:fetch?repeatCount=1",
+                route -> loseLockOnceAndStore(withDeadLetters(route).pollEnrich("file:" + inbox + "?initialDelay=0")));
+
+        assertThat(entriesAtEnd()).anyMatch(entry -> entry.startsWith("taken"));
+    }
+
+    @Test
+    void moveFailedTakesAFileThatNoLaterPollMayFind() throws Exception {
+        start("file:" + inbox + "?repeatCount=1&moveFailed=failed", this::loseLockOnceAndStore);
+
+        await().until(() -> Files.exists(inbox.resolve("failed/item")));
+    }
+
     @Test
     void soDoesAMessageWhoseFailureWouldBecomeItsReply() throws Exception {
         member.context.addComponent("jms", BROKER.component());

@@ -6,7 +6,9 @@ import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.I
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.PARKS_ROWS;
 import static io.camelredlock.component.internal.outline.ConsumerProfile.Trait.REDELIVERS;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The rows of {@code ConsumerTable} for the consumers that poll a database. */
@@ -19,6 +21,8 @@ final class DatabaseRows {
         boolean goesOn = !row.is("transacted", true);
         Object query = row.get("query");
         boolean isFoundAgain = SqlStatements.isPlainSelect(query)
+                && !row.has("prepareStatementStrategy")
+                && !row.runsOut()
                 && !(goesOn && row.has("onConsumeBatchComplete"))
                 && !(goesOn && SqlStatements.resets(row.get("onConsumeFailed"), query));
         row.add(CAN_WAIT).addIf(!SqlStatements.writes(query), REDELIVERS).addIf(!isFoundAgain, IN_DOUBT);
@@ -35,7 +39,30 @@ final class DatabaseRows {
         boolean mayClaim = row.has("preDeleteHandler")
                 || (row.has("nativeQuery") && !SqlStatements.isPlainSelect(row.get("nativeQuery")))
                 || (row.get("entityType") instanceof Class<?> entity && mayClaim(entity, row.has("namedQuery")));
-        row.add(CAN_WAIT, REDELIVERS).addIf(mayClaim, IN_DOUBT);
+        boolean mayVary = row.has("namedQuery")
+                ? namedQuery(row).map(SqlStatements::mayVary).orElse(true)
+                : row.has("query") && SqlStatements.mayVary(row.get("query"));
+        row.add(CAN_WAIT, REDELIVERS).addIf(mayClaim || mayVary || row.runsOut(), IN_DOUBT);
+    }
+
+    /** Returns the text of the named query, unless it stands elsewhere than on the entity, as in orm.xml. */
+    private static Optional<Object> namedQuery(ConsumerRow row) {
+        return Stream.of(row.get("entityType") instanceof Class<?> entity ? entity.getAnnotations() : new Annotation[0])
+                .filter(mark -> mark.annotationType().getSimpleName().startsWith("NamedQuer"))
+                .flatMap(mark ->
+                        valueOf(mark, "value") instanceof Annotation[] several ? Stream.of(several) : Stream.of(mark))
+                .filter(query -> row.is("namedQuery", valueOf(query, "name")))
+                .map(query -> valueOf(query, "query"))
+                .findFirst();
+    }
+
+    /** Returns an empty text if the annotation has no such element. */
+    private static Object valueOf(Annotation mark, String element) {
+        try {
+            return mark.annotationType().getMethod(element).invoke(mark);
+        } catch (ReflectiveOperationException missing) {
+            return "";
+        }
     }
 
     private static boolean mayClaim(Class<?> entity, boolean hasNamedQuery) {

@@ -28,7 +28,7 @@ final class SqlStatements {
 
     /** A parameter or the clock, with which the next poll may ask for other rows, or a second statement. */
     private static final Pattern VARIES = Pattern.compile(
-            "(?<!:):[#?a-z]|[#?]|;\\s*\\w|\\b(current[_ ](date|time)\\w*|localtime\\w*|sysdate|systimestamp)\\b");
+            "(?<!:):[#?a-z]|[#?]|;\\s*\\w|\\b((current|local)[_ ](date|time)\\w*|localtime\\w*|sysdate|systimestamp)\\b");
 
     private static final Pattern CALL = Pattern.compile("([\\w$]+)[\"`\\]]?\\s*\\(");
 
@@ -70,10 +70,14 @@ final class SqlStatements {
     /** Whether the query only reads, and asks for the same rows at each poll. */
     static boolean isPlainSelect(@Nullable Object query) {
         String code = codeOf(query);
-        return SELECT.matcher(code).matches()
-                && !WRITE.matcher(code).find()
-                && !VARIES.matcher(code).find()
-                && CALL.matcher(code).results().allMatch(call -> HARMLESS.contains(call.group(1)));
+        return SELECT.matcher(code).matches() && !WRITE.matcher(code).find() && !mayVary(query);
+    }
+
+    /** Whether the next poll may ask for other rows. The query may be in SQL or JPQL. */
+    static boolean mayVary(@Nullable Object query) {
+        String code = codeOf(query);
+        return VARIES.matcher(code).find()
+                || !CALL.matcher(code).results().allMatch(call -> HARMLESS.contains(call.group(1)));
     }
 
     /** Whether the query is seen to change rows, as {@code UPDATE … RETURNING} does. */

@@ -4,12 +4,14 @@ package io.camelredlock.component.internal.outline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockIdempotentRepository;
+import jakarta.persistence.NamedQuery;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
+import org.apache.camel.Endpoint;
 import org.apache.camel.catalog.CamelCatalog;
 import org.apache.camel.catalog.DefaultCamelCatalog;
 import org.apache.camel.component.jpa.PreConsumed;
@@ -106,6 +108,11 @@ class ConsumerTableTest {
             paho-mqtt5:a?manualAcksEnabled=true | '' || Forward it
             paho-mqtt5:a?manualAcksEnabled=true&cleanStart=false | '' ||
             quartz:a | '' ||
+            timer:a | '' ||
+            timer:a?repeatCount=1 | IN_DOUBT ||
+            timer:a?period=0 | IN_DOUBT ||
+            scheduler:a | '' ||
+            scheduler:a?repeatCount=3 | IN_DOUBT ||
             """;
 
     @ParameterizedTest
@@ -127,6 +134,28 @@ class ConsumerTableTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             file:a?moveFailed=b | CERTAIN
+            file:a?fileName=b.csv&move=${date:now:yyyy} | CERTAIN
+            file:a?filterFile=${file:size} > 0 | CERTAIN
+            file:a?fileName=b-${date:now:yyyyMMdd}.csv | POSSIBLE
+            file:a?fileName=$simple{bean:names} | POSSIBLE
+            file:a?filterFile=${file:name} contains ${date:now:yyyyMMdd} | POSSIBLE
+            file:a?filterFile=#recent | POSSIBLE
+            file:a?filterDirectory=${file:name} == ${date:now:yyyyMMdd} | POSSIBLE
+            file:a?filter=#recent | POSSIBLE
+            file:a?repeatCount=1 | POSSIBLE
+            sql:a?query=select a from b&repeatCount=1 | POSSIBLE
+            sql:a?query=select a from b&prepareStatementStrategy=#c | POSSIBLE
+            jpa:a?query=select a from B a where a.done = false | CERTAIN
+            jpa:a?query=select a from B a where a.day = current_date | POSSIBLE
+            jpa:a?query=select a from B a where a.day = local date | POSSIBLE
+            jpa:a?query=select a from B a where a.id > :last | POSSIBLE
+            jpa:a?repeatCount=1 | POSSIBLE
+            imap:a?searchTerm=#recent | POSSIBLE
+            imap:a?postProcessAction=#b | POSSIBLE
+            imap:a?repeatCount=1 | POSSIBLE
+            aws2-s3:a?repeatCount=1 | POSSIBLE
+            aws2-sqs:a?repeatCount=1 | POSSIBLE
+            minio:a?repeatCount=1 | POSSIBLE
             sql:a?query=select a from b&onConsumeFailed=b | CERTAIN
             sql:a?query=call a() | POSSIBLE
             sjms:a?transacted=true&transferException=true | POSSIBLE
@@ -203,6 +232,48 @@ class ConsumerTableTest {
                             .map(ConsumerProfile::redelivery))
                     .containsExactly(Redelivery.POSSIBLE, Redelivery.CERTAIN);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            file:a?fileName=b.csv&move=${date:now:yyyy} | false
+            file:a?filterFile=${file:size} > 0 | false
+            file:a?fileName=b-${date:now:yyyyMMdd}.csv | true
+            file:a?filterFile=RAW(${file:size} > 0 && ${file:name} contains ${date:now:yyyyMMdd}) | true
+            timer:a | false
+            timer:a?repeatCount=1 | true
+            quartz:a?trigger.repeatCount=-1 | false
+            quartz:a?trigger.repeatCount=0 | true
+            quartz:a?cron=0+0+2+*+*+? | false
+            quartz:a?cron=0+0+2+1+1+?+2040 | true
+            jpa:ENTITY?namedQuery=open | false
+            jpa:ENTITY?namedQuery=today | true
+            jpa:ENTITY?namedQuery=inXml | true
+            """)
+    void aRealEndpointShowsWhetherItMayLookElsewhere(String uri, boolean isInDoubt) throws Exception {
+        try (CamelContext context = new DefaultCamelContext()) {
+            Endpoint endpoint = context.getEndpoint(uri.replace("ENTITY", Queried.class.getName()));
+
+            assertThat(ConsumerTable.profileOf(endpoint).has(ConsumerProfile.Trait.IN_DOUBT))
+                    .isEqualTo(isInDoubt);
+        }
+    }
+
+    @NamedQuery(name = "open", query = "select a from Queried a where a.done = false")
+    @NamedQuery(name = "today", query = "select a from Queried a where a.day = current_date")
+    interface Queried {}
+
+    @ParameterizedTest
+    @CsvSource({
+        "file:a?move=${date:now:yyyy}, false",
+        "file:a?fileName=${file:name.noext}.xml, false",
+        "file:a?noop=true&fileName=${date:now:yyyy}, false",
+        "file:a?fileName=${date:now:yyyy}, true",
+        "file:a/${date:now:yyyy}, true",
+        "sftp:a?filter=#b, true"
+    })
+    void aStepMayNotPollTheSameFileAgain(String uri, boolean isInDoubt) {
+        assertThat(ConsumerTable.mayTakeForGood(uri)).isEqualTo(isInDoubt);
     }
 
     interface Claimed {
