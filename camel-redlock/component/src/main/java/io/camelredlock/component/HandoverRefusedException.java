@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
+import io.camelredlock.core.spi.LogEscaping;
 import org.apache.camel.RuntimeCamelException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public final class HandoverRefusedException extends RuntimeCamelException {
 
     /** Creates the exception, whose message begins with the reason. */
     public HandoverRefusedException(Reason reason, String message, @Nullable Throwable cause) {
-        super("lease not adopted, " + reason + ": " + message, cause);
+        super("lease not adopted, " + reason + ": " + LogEscaping.of(message), cause);
         this.reason = reason;
     }
 

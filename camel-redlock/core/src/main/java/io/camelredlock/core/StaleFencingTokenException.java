@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core;
 
+import io.camelredlock.core.spi.LogEscaping;
+
 /** Thrown when a resource has seen a newer holder. The caller's lease has ended and its work must stop. */
 public final class StaleFencingTokenException extends RedlockException {
 
@@ -15,7 +17,7 @@ public final class StaleFencingTokenException extends RedlockException {
      * @param fencingToken the rejected token
      */
     public StaleFencingTokenException(String resource, long fencingToken) {
-        super(resource + " refuses fencing token " + fencingToken + ": it has seen a newer holder");
+        super(LogEscaping.of(resource) + " refuses fencing token " + fencingToken + ": it has seen a newer holder");
         this.fencingToken = fencingToken;
     }
 

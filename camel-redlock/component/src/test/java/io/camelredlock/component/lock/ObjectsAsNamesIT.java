@@ -12,12 +12,15 @@ import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.component.internal.options.CapturedLog;
 import java.io.ByteArrayInputStream;
 import java.io.StringReader;
+import java.net.URL;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.apache.camel.Exchange;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +136,40 @@ final class ObjectsAsNamesIT extends OneLockContext {
         }
 
         assertThat(log.text()).containsOnlyOnce("excludes nobody");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"header", "policy", "key"})
+    void aTextWithManyAtSignsCostsFewSearchesOfTheClassPath(String way) throws Exception {
+        start();
+        List<String> ids = IntStream.range(0, 20)
+                .mapToObj(id -> "A".repeat(290) + id + "@abc ")
+                .toList();
+        AtomicInteger searches = new AtomicInteger();
+        ClassLoader usual = Thread.currentThread().getContextClassLoader();
+        Thread.currentThread().setContextClassLoader(new ClassLoader(usual) {
+            @Override
+            public @Nullable URL getResource(String name) {
+                searches.addAndGet(name.startsWith("A") ? 1 : 0);
+                return null;
+            }
+        });
+        try {
+            send(way, way.equals("policy") ? ids : String.join("", ids));
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
+        }
+
+        assertThat(searches).hasValueBetween(1, 200);
+    }
+
+    @Test
+    void aLongKeyWithAnObjectInItIsRefused() throws Exception {
+        start();
+
+        assertThat(send("key", "text ".repeat(1_000) + Order.class.getName() + "@1b6d3586")
+                        .getException())
+                .hasStackTraceContaining("cannot name a lock or key");
     }
 
     /** An entity as most people write it. */

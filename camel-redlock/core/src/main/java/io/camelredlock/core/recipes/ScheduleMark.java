@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.recipes;
 
+import io.camelredlock.core.spi.LogEscaping;
 import io.camelredlock.core.spi.Marks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +47,10 @@ record ScheduleMark(JobMarks marks) {
             }
             return mark.timeout(Duration.ZERO).writeAsync(marks.name(), number).handle((written, failure) -> {
                 if (failure != null) {
-                    LOG.debug("Cannot record the schedule of {}. The next check tries again", marks.name(), failure);
+                    LOG.debug(
+                            "Cannot record the schedule of {}. The next check tries again",
+                            LogEscaping.of(marks.name()),
+                            failure);
                 }
                 return since;
             });
