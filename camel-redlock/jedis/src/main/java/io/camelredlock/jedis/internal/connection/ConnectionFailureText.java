@@ -87,6 +87,7 @@ public final class ConnectionFailureText {
         }
         return WRONG_NAME.matcher(String.valueOf(failure.getMessage())).find()
                 ? "; its certificate is for another name: write that name in nodes, or accept it with hostnameVerifier"
+                        + " (spring.data.redis.ssl.verify-hostname=false does not apply to camel-redlock)"
                 : "; if its certificate is self-signed or from a private CA, trust it with sslContextParameters"
                         + " (in plain Java: sslSocketFactory)";
     }

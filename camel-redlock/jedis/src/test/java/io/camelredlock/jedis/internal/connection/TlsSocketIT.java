@@ -14,10 +14,14 @@ import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,7 +67,8 @@ final class TlsSocketIT {
         assertThatThrownBy(() -> ping(announcedVia("other.example")))
                 .extracting(ConnectionFailureText::of)
                 .asString()
-                .contains("TLS failed", "127.0.0.1", "also tried the configured names [other.example]");
+                .contains("TLS failed", "127.0.0.1", "also tried the configured names [other.example]")
+                .contains("hostnameVerifier", "spring.data.redis.ssl.verify-hostname");
     }
 
     @Test
@@ -92,6 +97,24 @@ final class TlsSocketIT {
         ping(announcedVia("first.example", "second.example", "third.example"));
 
         assertThat(asked).containsExactly("127.0.0.1", "first.example", "second.example");
+    }
+
+    @Test
+    void keepsTheNamedGroupsOfTheFactory() throws IOException {
+        SSLSocket secure = (SSLSocket) front.clients()
+                .createSocket(
+                        new Socket(InetAddress.getLoopbackAddress(), front.port()), CERTIFIED, front.port(), true);
+        try (secure) {
+            SSLParameters own = secure.getSSLParameters();
+            own.setNamedGroups(new String[] {"secp384r1"});
+            secure.setSSLParameters(own);
+
+            NodeSocket.checkHostName(secure);
+
+            assertThat(secure.getSSLParameters().getNamedGroups()).containsExactly("secp384r1");
+            assertThat(secure.getSSLParameters().getEndpointIdentificationAlgorithm())
+                    .isEqualTo("HTTPS");
+        }
     }
 
     @Test
