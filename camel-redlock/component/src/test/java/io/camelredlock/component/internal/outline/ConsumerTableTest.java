@@ -88,7 +88,7 @@ class ConsumerTableTest {
             aws2-s3:a?fileName=b | CAN_WAIT REDELIVERS RECEIVES_COPIES ||
             minio:a | CAN_WAIT REDELIVERS RECEIVES_COPIES ||
             spring-rabbitmq:a | CAN_WAIT || Set retry
-            spring-rabbitmq:a?retry=requeue | CAN_WAIT ||
+            spring-rabbitmq:a?retry=requeue | CAN_WAIT | 450 |
             spring-rabbitmq:a?retry=requeue&asyncConsumer=true | CAN_WAIT || acknowledges
             azure-servicebus:a?maxAutoLockRenewDuration=300000 | CAN_WAIT RECEIVES_COPIES | 300 |
             azure-servicebus:a?maxAutoLockRenewDuration=0 | CAN_WAIT RECEIVES_COPIES ||
