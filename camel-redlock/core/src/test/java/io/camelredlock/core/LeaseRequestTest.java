@@ -25,6 +25,14 @@ final class LeaseRequestTest {
                 .hasSize(3);
     }
 
+    @Test
+    void onlyALockDropsTheWhiteSpaceAtTheEndOfItsName() {
+        assertThat(LeaseRequest.of(RedlockOptions.defaults(), " a", " a \r", " a\u2003")
+                        .resources())
+                .containsExactly(new Resource(Resource.Space.LOCK, " a"));
+        assertThat(new Resource(Resource.Space.ONCE, "a ").name()).isEqualTo("a ");
+    }
+
     private static LeaseRequest request(IntStream ids) {
         return LeaseRequest.of(
                 RedlockOptions.defaults(), ids.mapToObj(id -> "account-" + id).toArray(String[]::new));

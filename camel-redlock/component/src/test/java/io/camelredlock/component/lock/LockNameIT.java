@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockEndpoint;
+import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.OneLockContext;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,26 @@ final class LockNameIT extends OneLockContext {
                     .isEqualTo(nameOf("direct:to", id))
                     .isEqualTo(nameOf("direct:raw", id));
             assertThat(nameOf("direct:toSplit", id)).isEqualTo(nameOf("direct:toDSplit", id));
+        }
+    }
+
+    @ParameterizedTest(name = "[{index}]")
+    @ValueSource(strings = {"7   ", "7\r", "7\t\n", "7\0"})
+    void allFormsDropTheWhiteSpaceAtTheEndOfAName(String id) throws Exception {
+        RedlockPolicy policy = new RedlockPolicy();
+        policy.setResource("order-${header.id}");
+        startRoutes(r -> {
+            r.from("direct:plain").to(STEP);
+            r.from("direct:option").to(STEP + "&timeout=20s");
+            r.from("direct:split").to(STEP + "|order-7&separator=|");
+            r.from("direct:header")
+                    .setHeader(RedlockConstants.OVERRIDE_RESOURCE, r.constant(List.of("order-" + id)))
+                    .to("redlock:any");
+            r.from("direct:policy").policy(policy).process(exchange -> {});
+        });
+
+        for (String form : List.of("plain", "option", "split", "header", "policy")) {
+            assertThat(nameOf("direct:" + form, id)).as(form).isEqualTo("order-7");
         }
     }
 

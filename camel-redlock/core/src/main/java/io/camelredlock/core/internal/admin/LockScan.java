@@ -101,7 +101,7 @@ public final class LockScan {
 
     /** Returns whether the node has another page. */
     private boolean read(int node, Vote page) {
-        page.answer().members().forEach(entry -> found.add(Resource.lock(entry.id())));
+        page.answer().members().forEach(entry -> found.add(new Resource(Resource.Space.LOCK, entry.id())));
         cursors[node] = page.answer().fences().get(0);
         timeouts[node] = 0;
         finished.set(node, cursors[node] == 0);
