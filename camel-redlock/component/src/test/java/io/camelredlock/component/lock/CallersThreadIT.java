@@ -9,6 +9,7 @@ import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.core.Lease;
 import io.netty.channel.DefaultEventLoop;
+import io.netty.util.concurrent.DefaultEventExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,6 +18,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,10 +51,12 @@ final class CallersThreadIT extends OneLockContext {
 
     private final ExecutorService callers = Executors.newCachedThreadPool();
     private final DefaultEventLoop loop = new DefaultEventLoop();
+    private final DefaultEventExecutor connection = new DefaultEventExecutor();
 
     @AfterEach
     void endThreads() {
         callers.shutdownNow();
+        connection.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
         loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
@@ -211,6 +215,28 @@ final class CallersThreadIT extends OneLockContext {
         assertThat(calls)
                 .allSatisfy(call -> assertThat(call.join().getException()).isNull());
         assertThat(locks.journal.count("done")).isEqualTo(5);
+    }
+
+    /** camel-netty gives each connection such a thread, whose next line may begin as soon as the thread is free. */
+    @Test
+    void aThreadOfNettysPoolForBlockingWorkKeepsItsOrder() throws Exception {
+        startRoutes(r -> r.from("direct:in")
+                .process(this::logIn)
+                .to(LOCK + "?lockName=order-${body}")
+                .process(line -> locks.journal.write(line.getMessage().getBody() + " of " + USER.get())));
+        AsyncProducer route = locks.context.getEndpoint("direct:in").createAsyncProducer();
+        route.start();
+        List<String> expected = new ArrayList<>();
+
+        for (int number = 0; number < CALLS; number++) {
+            Exchange line = route.getEndpoint().createExchange();
+            line.getMessage().setBody(number);
+            expected.add(number + " of " + line.getExchangeId());
+            connection.execute(() -> route.process(line, sync -> {}));
+        }
+
+        await().until(() -> locks.journal.entries().size() == CALLS);
+        assertThat(locks.journal.entries()).isEqualTo(expected);
     }
 
     @Test
