@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.RedlockConstants;
-import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
@@ -14,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +29,6 @@ import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.ProcessorDefinition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,9 +44,6 @@ final class HiddenHolderIT extends OneLockContext {
     private static final String QUEUE = "seda:work";
     private static final String REQUESTS = QUEUE + "?timeout=0";
     private static final int WAITERS = 3;
-
-    @RegisterExtension
-    static final JmsBroker BROKER = new JmsBroker();
 
     private final BlockingQueue<Object> leases = new LinkedBlockingQueue<>();
 
@@ -236,51 +230,6 @@ final class HiddenHolderIT extends OneLockContext {
 
         await().until(() -> locks.journal.entries().size() == WAITERS);
         assertThat(locks.journal.entries()).allMatch(thread -> thread.contains("seda://work"));
-    }
-
-    /** A listener cannot be freed. Three of its holders need it, and two are only slow. All wait side by side. */
-    @Test
-    @Tag("slow")
-    @Tag("lengthy")
-    void aJmsListenerOutwaitsOnlyAHolderThatDoesNotNeedIt() throws Exception {
-        locks.context.addComponent("jms", BROKER.component());
-        String forLong = "?requestTimeout=45000";
-        List<String> holders = List.of("manual", "step", "template", "slow", "retrying");
-        start(r -> {
-            for (String name : holders) {
-                r.from("jms:" + name)
-                        .filter(r.body().isEqualTo("waiter"))
-                        .to("redlock:" + name)
-                        .process(locks.journal.step("done"));
-            }
-            r.from("direct:hold")
-                    .toD("redlock:${body}")
-                    .process(held ->
-                            locks.template().sendBody("jms:" + held.getMessage().getBody(), "waiter"));
-            r.from("direct:manual")
-                    .to("redlock:manual?scope=manual")
-                    .setBody(r.constant("waiter"))
-                    .to(ExchangePattern.InOnly, "jms:manual");
-            r.from("direct:step").to("direct:hold").to(ExchangePattern.InOut, "jms:step" + forLong);
-            r.from("direct:template")
-                    .to("direct:hold")
-                    .process(any -> locks.template().requestBody("jms:template" + forLong, ""));
-            r.from("direct:slow").to("direct:hold").process(any -> Thread.sleep(36_000));
-            r.from("direct:retrying")
-                    .onException(IOException.class)
-                    .maximumRedeliveries(1)
-                    .redeliveryDelay(36_000)
-                    .end()
-                    .to("direct:hold")
-                    .throwException(new IOException("on purpose"));
-        });
-
-        holders.forEach(name -> sendAside("direct:" + name, name));
-
-        await().atMost(Duration.ofSeconds(90))
-                .until(() -> locks.journal.entries().size() == holders.size());
-        assertThat(locks.journal.count("done")).isEqualTo(2);
-        assertThat(locks.journal.count("LockNotAcquiredException")).isEqualTo(3);
     }
 
     /** Adds a handler, and a route in which a message takes a lock or ends one. */

@@ -3,18 +3,24 @@ package io.camelredlock.component.outage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.Journal;
+import io.camelredlock.component.fixture.Mosquitto;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
+import io.camelredlock.core.Lease;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.apache.camel.ExchangePattern;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.model.RouteDefinition;
@@ -37,6 +43,7 @@ class PatienceIT {
     static final JmsBroker BROKER = new JmsBroker();
 
     private static final String BUSY = "redlock:busy";
+    private static final String DURABLE = "&manualAcksEnabled=true&cleanStart=false&clientId=billing";
 
     private final RedisNodes nodes = RedisNodes.start(1);
     private final TestMember member = TestMember.of(nodes, "a");
@@ -79,6 +86,42 @@ class PatienceIT {
                 .containsExactly("folder done", "forgetful done", "queue done", "transacted done");
         assertThat(entriesWith(" dead")).containsExactly("keeping dead");
         assertThat(journal.entries()).containsOnlyOnce("transacted mailed", "naming saved");
+    }
+
+    /** The caller's failure shows that the default timeout of the messages is over. */
+    @Test
+    void aHolderInThisMemberCostsNoMessageOfJmsOrMqtt() throws Exception {
+        assumeTrue(Mosquitto.binary().isPresent(), "Mosquitto is not installed");
+        CountDownLatch mayReply = new CountDownLatch(1);
+        try (Mosquitto broker = new Mosquitto(inbox)) {
+            String server = "?qos=1&brokerUrl=" + broker.url();
+            start(r -> {
+                work(from(r, "acquired", "jms:acquired").to(BUSY));
+                work(from(r, "insisting", "jms:insisting").to(BUSY + "?synchronous=true"));
+                work(from(r, "requesting", "jms:requesting").to("redlock:import"));
+                work(from(r, "mqtt3", "paho:readings" + server).to(BUSY));
+                work(from(r, "mqtt5", "paho-mqtt5:readings" + server + DURABLE).to(BUSY));
+                work(from(r, "caller", "direct:caller").to(BUSY + "?timeout=33s"));
+                r.from("seda:import").to("redlock:import").to(ExchangePattern.InOut, "jms:partner?requestTimeout=5m");
+                r.from("jms:partner").process(journal.workUntil(mayReply, "reply"));
+            });
+            Redlock engine = member.service.redlock();
+            Lease own = engine.acquire(engine.request("busy").autoExtend(true)).orElseThrow();
+            send("seda:import");
+            await().until(() -> journal.has("reply begins"));
+            List.of("jms:acquired", "jms:insisting", "jms:requesting").forEach(this::send);
+            broker.publish("readings", 1);
+            await().until(() -> entriesWith(" mailed").size() == 5);
+
+            send("direct:caller");
+            own.release();
+            mayReply.countDown();
+
+            await().until(() ->
+                    entriesWith(" done").size() + entriesWith(" dead").size() == 6);
+            member.context.stop();
+            assertThat(entriesWith(" dead")).containsExactly("caller dead");
+        }
     }
 
     @ParameterizedTest

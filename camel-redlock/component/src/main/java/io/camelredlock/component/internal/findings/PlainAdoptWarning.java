@@ -39,7 +39,7 @@ final class PlainAdoptWarning {
 
     static Optional<Risk> of(RouteOutline outline) {
         ConsumerProfile source = ConsumerTable.profileOf(outline.route().getEndpoint());
-        boolean isQueue = source.has(Trait.CAN_WAIT) || !source.losses().isEmpty();
+        boolean isQueue = source.has(Trait.CAN_WAIT);
         return isQueue && outline.mayTakeLeases() && UNHANDLED_REFUSALS.findsFrom(outline.root())
                 ? Optional.of(RISK)
                 : Optional.empty();

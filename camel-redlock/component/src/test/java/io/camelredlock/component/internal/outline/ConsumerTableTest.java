@@ -103,10 +103,10 @@ class ConsumerTableTest {
             pulsar:persistent://a/b/c?maxRedeliverCount=3 | CAN_WAIT RECEIVES_COPIES ||
             pulsar:persistent://a/b/c?ackTimeoutMillis=0 | CAN_WAIT ||
             pulsar:non-persistent://a/b/c | CAN_WAIT RECEIVES_COPIES || persistent topic
-            paho:a | '' || Forward it
-            paho:a?manualAcksEnabled=true&cleanSession=false | '' ||
-            paho-mqtt5:a?manualAcksEnabled=true | '' || Forward it
-            paho-mqtt5:a?manualAcksEnabled=true&cleanStart=false | '' ||
+            paho:a | CAN_WAIT || Forward it
+            paho:a?manualAcksEnabled=true&cleanSession=false | CAN_WAIT AWAITS_NEW_CONNECTION ||
+            paho-mqtt5:a?manualAcksEnabled=true | CAN_WAIT || Forward it
+            paho-mqtt5:a?manualAcksEnabled=true&cleanStart=false | CAN_WAIT AWAITS_NEW_CONNECTION ||
             quartz:a | '' ||
             timer:a | '' ||
             timer:a?repeatCount=1 | IN_DOUBT ||
@@ -167,6 +167,7 @@ class ConsumerTableTest {
             seda:a | NEVER
             jms:a | NEVER
             kafka:a | NEVER
+            paho-mqtt5:a?manualAcksEnabled=true&cleanStart=false | NEVER
             spring-rabbitmq:a | NEVER
             quartz:a | NO_ITEM
             """)
