@@ -58,7 +58,7 @@ public class RedlockIdempotentRepository extends ServiceSupport
 
     @Metadata(
             description =
-                    "The time after which the engine stops extending the lease on a key. If you set it, all time counts, even while the work runs. By default only time without running work counts, as in a queue, except for the files of a remote folder.",
+                    "The time after which the engine stops extending the lease on a key. If you set it, all time counts, even while the work runs. By default only time without running work counts, as in a stopped queue, except for the files of a remote folder.",
             javaType = "java.time.Duration",
             defaultValue = "3600000")
     private long maxHold = RepositorySettings.DEFAULT_MAX_HOLD;

@@ -28,6 +28,7 @@ import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.seda.SedaEndpoint;
 import org.apache.camel.support.SynchronizationAdapter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,7 @@ final class IdleLimitIT extends OneLockContext {
             "policy",
             "key",
             "queued",
+            "backlog",
             "sender",
             "redelivered",
             "manual-at-work",
@@ -67,6 +69,8 @@ final class IdleLimitIT extends OneLockContext {
             "clean-up");
     private static final List<String> ENDING = List.of(
             "waiting",
+            "stopped-reader",
+            "purged",
             "resequenced",
             "manual",
             "chosen",
@@ -177,6 +181,7 @@ final class IdleLimitIT extends OneLockContext {
                 .idempotentRepository("keys")
                 .process(work);
         r.from("direct:queued").to(lock("queued")).to("seda:work");
+        r.from("direct:backlog").to(lock("backlog")).to("seda:work");
         r.from("seda:work").process(work);
         r.from("direct:sender").to(lock("sender")).to("seda:note").process(work);
         r.from("seda:note").log("noted");
@@ -197,6 +202,10 @@ final class IdleLimitIT extends OneLockContext {
 
     private void addEnding(RouteBuilder r) {
         r.from("direct:waiting").to(lock("waiting")).to("seda:unread");
+        r.from("direct:stopped-reader").to(lock("stopped-reader")).to("seda:stopped");
+        r.from("seda:stopped").autoStartup(false).log("never");
+        r.from("direct:purged").to(lock("purged")).to("seda:purged");
+        r.from("seda:purged").process(work);
         r.from("direct:discarded").to(lock("discarded")).to("seda:full?size=1&discardWhenFull=true");
         r.from("direct:discarded-key")
                 .idempotentConsumer(r.constant("discarded-key"))
@@ -304,6 +313,9 @@ final class IdleLimitIT extends OneLockContext {
         for (String route : List.of("resequenced", "waiting", "discarded", "discarded-key", "manual", "queued")) {
             locks.template().sendBody("direct:" + route, "");
         }
+        locks.template().sendBody("direct:backlog", "");
+        locks.template().sendBody("direct:stopped-reader", "");
+        purgeBehindBusyReader();
         for (String route : List.of(
                 "step",
                 "permit",
@@ -325,6 +337,15 @@ final class IdleLimitIT extends OneLockContext {
                             awaitEndOfWork();
                         }))
                 .start();
+    }
+
+    private void purgeBehindBusyReader() {
+        SedaEndpoint queue = locks.context.getEndpoint("seda:purged", SedaEndpoint.class);
+        locks.template().sendBody(queue, "keeps the reader busy");
+        await().until(() -> queue.getCurrentQueueSize() == 0);
+        locks.template().sendBody("direct:purged", "");
+        queue.purgeQueue();
+        locks.template().sendBody(queue, "waits in its place");
     }
 
     private Endpoint lock(String uri) {

@@ -173,7 +173,7 @@ final class ExtensionSchedule {
                             ? "The lease on {} will end in {} ms, when it has been held for maxHold ({} ms), even if its work"
                                     + " is still running. If the work needs longer, raise the option maxHold."
                             : "The lease on {} will end in {} ms, when it has been held without running work for maxHold ({}"
-                                    + " ms), as in a queue. If its work begins later than that, raise the option maxHold.",
+                                    + " ms), as in a queue that nobody reads. If its work begins later than that, raise the option maxHold.",
                     request.resources(),
                     Math.max(0, holdUntil - timers.nowNotAhead()) / 1_000_000,
                     request.maxHold().toMillis());
