@@ -27,7 +27,6 @@ final class Evidence {
     private final List<CamelContext> contexts = new CopyOnWriteArrayList<>();
     private final Set<Finding> reported = ConcurrentHashMap.newKeySet();
     private volatile String test = "";
-    private volatile boolean warned;
 
     Evidence(String testClass) {
         this.testClass = testClass;
@@ -43,23 +42,11 @@ final class Evidence {
 
     void begin(String name) {
         test = name;
-        warned = false;
         contexts.removeIf(CamelContext::isStopped);
     }
 
     List<CamelContext> contexts() {
         return contexts;
-    }
-
-    /** Only the warning that Camel may never complete an exchange excuses a lease. */
-    void logged(String logger, String message) {
-        if (logger.startsWith(OURS) && message.contains("Camel never completes")) {
-            warned = true;
-        }
-    }
-
-    boolean hasWarned() {
-        return warned;
     }
 
     void failed(Throwable failure) {

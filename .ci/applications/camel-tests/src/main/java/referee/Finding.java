@@ -12,8 +12,8 @@ record Finding(Kind kind, String testClass, String test, String detail) {
         LATE,
         THROWN,
         LEASE_LEFT,
-        /** A lease is left, as the start has warned. */
-        WARNED,
+        /** A lease is left, in a route where Camel may drop an exchange without completing it. */
+        DROPPED,
         /** A step of the test itself blocks for good, and so rightly keeps its lease. */
         STILL_WORKING
     }

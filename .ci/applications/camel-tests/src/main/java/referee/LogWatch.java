@@ -5,12 +5,11 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 
-/** Sees our warnings, and the exceptions that Camel only logs, such as those of a completion. */
+/** Sees the exceptions that Camel only logs, such as those of a completion. */
 public final class LogWatch extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     @Override
     protected void append(ILoggingEvent event) {
-        Evidence.current().logged(event.getLoggerName(), event.getFormattedMessage());
         if (event.getThrowableProxy() instanceof ThrowableProxy logged) {
             Evidence.current().thrown(logged.getThrowable());
         }

@@ -8,6 +8,9 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Exchange;
 import org.apache.camel.component.seda.SedaEndpoint;
+import org.apache.camel.model.Model;
+import org.apache.camel.model.ProcessorDefinitionHelper;
+import org.apache.camel.model.ResequenceDefinition;
 import org.apache.camel.spi.InterceptSendToEndpoint;
 import org.apache.camel.support.UnitOfWorkHelper;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
@@ -43,14 +46,15 @@ public final class TestWatch implements AfterTestExecutionCallback, ExecutionCon
 
     private static void awaitNoLease(CamelContext context, Class<?> test, Evidence evidence)
             throws InterruptedException {
+        boolean mayDrop = mayDropExchanges(context);
         int withoutWork = 0;
         for (int polls = 0; Features.leases(context) > 0; polls++) {
             int inFlight = context.getInflightRepository().size();
             withoutWork = inFlight == 0 ? withoutWork + 1 : 0;
-            if (evidence.hasWarned() || withoutWork == POLLS_WITHOUT_WORK || polls == POLLS) {
+            if (mayDrop || withoutWork == POLLS_WITHOUT_WORK || polls == POLLS) {
                 Finding.Kind fault = polls == POLLS ? Finding.Kind.LATE : Finding.Kind.LEASE_LEFT;
                 evidence.report(
-                        evidence.hasWarned() ? Finding.Kind.WARNED : fault,
+                        mayDrop ? Finding.Kind.DROPPED : fault,
                         Features.leases(context) + " leases, " + inFlight + " exchanges in flight through "
                                 + context.getEndpoints());
                 return;
@@ -64,6 +68,19 @@ public final class TestWatch implements AfterTestExecutionCallback, ExecutionCon
             }
             Thread.sleep(POLL_MILLIS);
         }
+    }
+
+    /** Camel never completes an exchange that a resequencer or a queue drops, nor a pooled one after a split. */
+    private static boolean mayDropExchanges(CamelContext context) {
+        return context.getCamelContextExtension().getProcessorExchangeFactory().isPooled()
+                || (context instanceof Model model
+                        && model.getRouteDefinitions().stream()
+                                .anyMatch(route -> ProcessorDefinitionHelper.findFirstTypeInOutputs(
+                                                route.getOutputs(), ResequenceDefinition.class)
+                                        != null))
+                || context.getEndpoints().stream()
+                        .anyMatch(endpoint -> endpoint instanceof SedaEndpoint seda
+                                && (seda.isDiscardWhenFull() || seda.isPurgeWhenStopping()));
     }
 
     private static boolean isInStepOf(Class<?> test) {

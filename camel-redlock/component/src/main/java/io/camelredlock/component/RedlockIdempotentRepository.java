@@ -250,7 +250,6 @@ public class RedlockIdempotentRepository extends ServiceSupport
         this.timeout = timeout;
     }
 
-    @Override
     public boolean isMarkAfterBlock() {
         return markAfterBlock;
     }

@@ -31,11 +31,6 @@ public final class CallingRoutes extends RouteBuilder {
         CIRCLE,
         /** A circle in which each handler takes a lock too. */
         LOCKING_CIRCLE,
-        /**
-         * A locking circle that ends in a queue with {@code discardWhenFull}, so the checks follow the leases of every
-         * route.
-         */
-        DROPPING_CIRCLE,
         /** A diamond with a ClusteredRoutePolicyFactory in place of {@code master:}. */
         POLICY_DIAMOND,
         /** A circle with that factory. */
@@ -96,9 +91,7 @@ public final class CallingRoutes extends RouteBuilder {
         if (hasPolicies()) {
             getContext().addRoutePolicyFactory(ClusteredRoutePolicyFactory.forNamespace("all"));
         }
-        from("direct:store")
-                .to(lock)
-                .to(shape == Shape.DROPPING_CIRCLE ? "seda:stored?discardWhenFull=true" : "log:stored");
+        from("direct:store").to(lock).to("log:stored");
         if (shape == Shape.TEMPLATE) {
             addTenants();
             return;
@@ -140,7 +133,7 @@ public final class CallingRoutes extends RouteBuilder {
 
     private void addHandler(int number, int services) {
         RouteDefinition handler = from("direct:handler" + number);
-        boolean locks = shape == Shape.LOCKING_CIRCLE || shape == Shape.DROPPING_CIRCLE;
+        boolean locks = shape == Shape.LOCKING_CIRCLE;
         if (locks) {
             handler.to(lock);
         }

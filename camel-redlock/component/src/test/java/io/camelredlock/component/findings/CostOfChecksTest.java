@@ -78,16 +78,41 @@ final class CostOfChecksTest {
                 .isBetween(4.0, 10.0);
     }
 
-    /** Each state has a finding that depends on its leases, so the checks must follow those around the circle. */
+    /** Each state takes a lock, and sends to a queue of its own. */
     @Test
-    @Tag("lengthy")
-    void leasesThatPileUpCostAtMostTheSquareOfTheRoutes() throws Exception {
-        IntFunction<LambdaRouteBuilder> dropping = size -> r -> {
-            addWorkflow(r, size, "", "direct:drop");
-            r.from("direct:drop").to("seda:full?discardWhenFull=true").to("direct:dispatcher");
+    void leasesThatPileUpBeforeQueuesCostInProportionToTheRoutes() throws Exception {
+        IntFunction<LambdaRouteBuilder> queueing = size -> r -> {
+            addWorkflow(r, size, "", "direct:notes");
+            RouteDefinition notes = r.from("direct:notes");
+            for (int i = 0; i < size; i++) {
+                notes.to("seda:" + i + "?discardWhenFull=true");
+            }
+            notes.to("seda:last").to("direct:dispatcher");
+            r.from("seda:last").log("has a dead letter channel");
         };
 
-        assertThat(growth(40, 80, false, dropping)).isLessThan(4.0);
+        assertThat(growth(15, 120, false, queueing)).isBetween(4.0, 10.0);
+    }
+
+    /** All that the checks look for lies at the end of the chain. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "master:n:"})
+    void manySourcesBeforeALongChainCostInProportionToTheRoutes(String master) throws Exception {
+        IntFunction<LambdaRouteBuilder> chain = size -> r -> {
+            r.errorHandler(r.deadLetterChannel("log:dead"));
+            for (int i = 0; i < size; i++) {
+                r.from(master + "file:target/inbox" + i + "?autoCreate=false").to("direct:0");
+                r.from("direct:" + i).log("works").to("direct:" + (i + 1));
+            }
+            r.from("direct:" + size)
+                    .to("redlock:order", "seda:last")
+                    .aggregate(r.body(), AggregationStrategies.useLatest())
+                    .completionSize(2)
+                    .stop();
+            r.from("seda:last").log("works");
+        };
+
+        assertThat(growth(15, 120, false, chain)).isBetween(4.0, 10.0);
     }
 
     /** To check every caller again for each added route would cost the cube. */

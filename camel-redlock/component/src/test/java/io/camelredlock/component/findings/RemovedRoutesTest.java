@@ -13,10 +13,10 @@ final class RemovedRoutesTest extends RoutesAtRest {
     @Test
     void aCallerLosesTheFindingThatARemovedRouteGaveIt() throws Exception {
         assertThat(findingsOf(r -> {
-                    r.from("direct:caller").routeId("caller").to("direct:called");
-                    r.from("direct:called").routeId("called").to("redlock:a").to("seda:a?discardWhenFull=true");
+                    r.from("seda:caller").routeId("caller").to("direct:called");
+                    r.from("direct:called").routeId("called").to("redlock:a");
                 }))
-                .containsExactly("called:discard-keeps-lock", "caller:discard-keeps-lock");
+                .containsExactly("caller:queue-in-memory");
 
         assertThat(findingsWithout("called")).isEmpty();
     }

@@ -14,12 +14,15 @@ import io.camelredlock.component.internal.outline.StepUris;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import io.camelredlock.core.LeaseLostException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.Route;
 
 /**
  * Finds an item whose lease moves into a queue in memory, behind which a catch-all waits. The sender has returned to
  * its consumer by then, so nothing can give the item back, and the catch-all takes a lost lease for bad input.
+ *
+ * <p>It does not follow the leases, and so also warns if the lease has ended before the send, or begins after it.
  */
 final class HandlerBehindQueue {
 
@@ -31,6 +34,11 @@ final class HandlerBehindQueue {
     private static final StepSearch NAMING_HANDLERS =
             StepSearch.anywhere(step -> NextHandler.names(step.definition, LeaseLostException.class));
 
+    private static final StepSearch SENDS_TO_CATCH_ALL = StepSearch.of(
+                    OutlineStep::isAwaited,
+                    send -> catchingReaders(send).findAny().isPresent())
+            .passing();
+
     private HandlerBehindQueue() {}
 
     static List<Risk> of(RouteOutline outline) {
@@ -39,18 +47,25 @@ final class HandlerBehindQueue {
         if (!mayHaveLease || !ConsumerTable.profileOf(from).redelivery().isExpected()) {
             return List.of();
         }
-        RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
-        return outline.awaitingCompletion(SENDS_TO_QUEUE).stream()
-                .filter(OutlineStep::isAwaited)
-                .flatMap(send -> send.targets.stream()
-                        .filter(target -> StepUris.isQueue(send.context(), target)
-                                && !UnawaitedWork.waitsForReader(send, target)))
+        if (!SENDS_TO_QUEUE.findsFrom(outline.root()) || !outline.takesLeases()) {
+            return List.of();
+        }
+        return SENDS_TO_CATCH_ALL.firstOfEach(outline.root()).stream()
+                .flatMap(HandlerBehindQueue::catchingReaders)
+                .limit(1)
+                .map(HandlerBehindQueue::riskOf)
+                .toList();
+    }
+
+    private static Stream<Route> catchingReaders(OutlineStep send) {
+        RouteOutlines outlines = RouteOutlines.of(send.context());
+        return send.targets.stream()
+                .filter(target ->
+                        StepUris.isQueue(send.context(), target) && !UnawaitedWork.waitsForReader(send, target))
                 .flatMap(queue -> outlines.links().readersOf(queue).stream())
                 .flatMap(reader -> outlines.find(reader).stream())
                 .filter(reader -> CATCH_ALLS.findsFrom(reader.root()) && !NAMING_HANDLERS.findsFrom(reader.root()))
-                .limit(1)
-                .map(reader -> riskOf(reader.route()))
-                .toList();
+                .map(RouteOutline::route);
     }
 
     private static Risk riskOf(Route reader) {

@@ -49,7 +49,7 @@ final class OpenGroups {
                 DROPS + "Its clustered caller '" + caller.getRouteId()
                         + "' counts the items as done, so a stop loses them",
                 "Move the aggregator into that caller, and set forceCompletionOnStop" + STILL_LOST);
-        return outline.root().reach(StepSearch.AGGREGATORS::findsFrom).stream()
+        return StepSearch.AGGREGATING_ROUTES.allFrom(outline.root()).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
                 .filter(called -> !RouteNamespaces.stopsWithLeadership(called))
                 .filter(called -> outlines.find(called)

@@ -66,7 +66,7 @@ final class SharedGroups {
     /** Checks the clustered route, and the unclustered ones that it calls. A clustered one has its own finding. */
     static List<Risk> of(RouteOutline outline) {
         RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
-        return outline.root().reach(StepSearch.AGGREGATORS::findsFrom).stream()
+        return StepSearch.AGGREGATING_ROUTES.allFrom(outline.root()).stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
                 .filter(route -> route.equals(outline.route()) || !RouteNamespaces.stopsWithLeadership(route))
                 .flatMap(route -> outlines.find(route).flatMap(SharedGroups::ofOwnSteps).stream())

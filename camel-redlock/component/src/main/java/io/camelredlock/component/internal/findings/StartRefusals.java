@@ -4,6 +4,7 @@ package io.camelredlock.component.internal.findings;
 import io.camelredlock.component.internal.camel.PooledExchanges;
 import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.options.Durations;
+import io.camelredlock.component.internal.outline.FeatureMarkers;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepUris;
@@ -46,6 +47,8 @@ final class StartRefusals {
 
     private static boolean breaksWithPool(RouteOutline outline, CamelContext context) {
         return (RouteNamespaces.isMaster(outline.route()) && context.hasService(OurClusterService.class) != null)
-                || outline.root().nested().anyMatch(step -> step.isLock() && !step.endsLeaseWithBlock());
+                || outline.root()
+                        .nested()
+                        .anyMatch(step -> step.isLock() && !(step.bean instanceof FeatureMarkers.Block));
     }
 }

@@ -43,7 +43,7 @@ final class StoppedSplits {
                 || !ConsumerTable.profileOf(source).has(Trait.CAN_WAIT)) {
             return List.of();
         }
-        return LOSING_ROUTES.firstOfEach(outline.root(), any -> true).stream()
+        return LOSING_ROUTES.firstOfEach(outline.root()).stream()
                 .map(StoppedSplits::riskOf)
                 .toList();
     }

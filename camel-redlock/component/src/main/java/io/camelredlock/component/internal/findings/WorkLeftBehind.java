@@ -44,6 +44,9 @@ final class WorkLeftBehind {
     private static final StepSearch SENDS = StepSearch.anywhere(step -> step.is("setExchangePattern")
             || step.targets.stream().anyMatch(target -> StepUris.isQueue(step.context(), target)));
 
+    private static final StepSearch SENDS_OF_ITEM =
+            new StepSearch(WorkLeftBehind::carriesItem, SENDS.labels()).passing();
+
     private WorkLeftBehind() {}
 
     static List<Risk> of(RouteOutline outline) {
@@ -56,7 +59,8 @@ final class WorkLeftBehind {
         }
         Route route = outline.route();
         boolean expectsReply = route.getEndpoint().getExchangePattern() == ExchangePattern.InOut;
-        for (OutlineStep step : outline.root().reach(next -> SENDS.findsFrom(next) && carriesItem(next))) {
+        List<OutlineStep> sends = SENDS.findsFrom(outline.root()) ? SENDS_OF_ITEM.allFrom(outline.root()) : List.of();
+        for (OutlineStep step : sends) {
             if (step.definition instanceof SetExchangePatternDefinition set) {
                 expectsReply = "InOut".equals(set.getPattern());
             }

@@ -56,18 +56,6 @@ final class SharedAnswersTest extends WithoutRedis {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void theRoughAnalysisOverlooksNoLease(int seed) throws Exception {
-        add(new Random(seed), 0, ROUTES);
-
-        assertThat(roots()).hasSize(ROUTES).allSatisfy(root -> {
-            LeaseFlowAnalysis exact = new LeaseFlowAnalysis(root, false, false);
-            LeaseFlowAnalysis rough = new LeaseFlowAnalysis(root, false, true);
-            assertThat(exact.awaitingCompletion()).isSubsetOf(rough.awaitingCompletion());
-        });
-    }
-
     private void assertAgreesWithWalk(StepSearch search) {
         for (OutlineStep root : roots()) {
             Set<Object> seen = new HashSet<>();
@@ -77,7 +65,11 @@ final class SharedAnswersTest extends WithoutRedis {
                     firsts.add(step);
                 }
             }
-            assertThat(search.firstOfEach(root, any -> true)).isEqualTo(firsts);
+            assertThat(search.firstOfEach(root)).isEqualTo(firsts);
+            assertThat(search.allFrom(root))
+                    .isEqualTo(root.reach(search.accepted()).stream()
+                            .filter(step -> !search.labels().apply(step).isEmpty())
+                            .toList());
             assertThat(search.findsFrom(root)).isEqualTo(!firsts.isEmpty());
         }
     }
