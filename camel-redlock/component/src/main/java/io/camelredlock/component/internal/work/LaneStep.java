@@ -13,12 +13,14 @@ import org.apache.camel.NamedNode;
 import org.apache.camel.Processor;
 import org.apache.camel.model.ExecutorServiceAwareDefinition;
 import org.apache.camel.model.RecipientListDefinition;
+import org.apache.camel.model.ResequenceDefinition;
 import org.apache.camel.processor.Delayer;
 import org.apache.camel.processor.Enricher;
 import org.apache.camel.processor.MulticastProcessor;
 import org.apache.camel.processor.RoutingSlip;
 import org.apache.camel.processor.SendDynamicProcessor;
 import org.apache.camel.processor.SendProcessor;
+import org.apache.camel.processor.StreamResequencer;
 import org.apache.camel.processor.ThreadsProcessor;
 import org.apache.camel.processor.Throttler;
 import org.apache.camel.support.CamelContextHelper;
@@ -35,9 +37,11 @@ public final class LaneStep {
 
     /** Returns null for a step that leads into no lane that we know. */
     public static @Nullable LaneStep of(Processor step, NamedNode definition, CamelContext context) {
-        Object lane = definition instanceof RecipientListDefinition // Camel wraps its processor in a pipeline.
-                ? Lanes.REPLIES
-                : behind(step, sharedPool(definition, context).orElse(step));
+        Object lane = switch (definition) {
+            case RecipientListDefinition<?> _ -> Lanes.REPLIES; // Camel wraps its processor in a pipeline.
+            case ResequenceDefinition _ -> new Lanes.Resequencer(step, step instanceof StreamResequencer);
+            default -> behind(step, sharedPool(definition, context).orElse(step));
+        };
         return lane == null ? null : new LaneStep(lane);
     }
 
