@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -192,7 +193,7 @@ final class SeveralQueuesIT extends SendingRoutes {
 
     @ParameterizedTest
     @ValueSource(strings = {"part", "enrich", "new exchange", "manual", "minHold", "consumers"})
-    void aLaterQueueThatCannotEnterGetsALeaseOfItsOwn(String shape) throws Exception {
+    void aLaterQueueGetsALeaseOfItsOwnOnlyForOptionsThatNeedOne(String shape) throws Exception {
         String queue = "seda:asks?multipleConsumers=" + shape.equals("consumers");
         startWithQueues(r -> {
             r.from(START).to(step).process(this::note).to(NOTE, queue);
@@ -212,7 +213,7 @@ final class SeveralQueuesIT extends SendingRoutes {
         call(START);
 
         until(() -> sent.size() == 2);
-        assertThat(sent).doesNotHaveDuplicates();
+        assertThat(Set.copyOf(sent)).hasSize(shape.equals("manual") || shape.equals("minHold") ? 2 : 1);
         assertStory();
     }
 
@@ -272,7 +273,7 @@ final class SeveralQueuesIT extends SendingRoutes {
 
     @ParameterizedTest
     @ValueSource(strings = {"failover", "enrich", "recipients"})
-    void aSenderMakesWayForACopyThatItDoesNotSee(String shape) throws Exception {
+    void aCopyEntersTheLockThatAnUnseenCopyHasSent(String shape) throws Exception {
         startWithQueues(r -> {
             RouteDefinition route = r.from(START);
             switch (shape) {

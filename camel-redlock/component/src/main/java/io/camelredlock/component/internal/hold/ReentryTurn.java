@@ -43,6 +43,9 @@ public final class ReentryTurn {
     @Nullable
     ReentryTurn stay;
 
+    /** What the entrant and the senders that wait for it have queued. It enters only after that work. */
+    List<QueuedWork> queuedFirst = List.of();
+
     /** How many entries work in this turn. */
     int entries;
 

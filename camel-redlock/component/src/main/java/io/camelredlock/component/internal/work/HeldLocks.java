@@ -29,7 +29,7 @@ public final class HeldLocks {
         }
         List<String> names = new ArrayList<>(kept == null ? List.of() : kept.someNames());
         of(exchange).forEach(lock -> names.addAll(lock.names()));
-        SenderMakesWay.sent(exchange, UseSet::newestOpen).stream()
+        SentLocks.sent(exchange, UseSet::newestOpen).stream()
                 .filter(use -> use.hold().purpose().isOfLockStep())
                 .forEach(use -> names.addAll(use.hold().names()));
         return names.isEmpty() ? List.of() : names.stream().distinct().toList();

@@ -23,6 +23,7 @@ public record StepFacts(
         boolean sends,
         boolean polls,
         boolean pollsQueue,
+        boolean pollHasTimeout,
         boolean isForFailures,
         boolean isOfHandler,
         BooleanSupplier mayDropExchange) {}

@@ -10,7 +10,7 @@
  * a step acquires a lease      ExchangeHolds, OpenWork
  * a step looks for a lease     SeenHolds, HeldLocks
  * Java code asks for a lock    RouteLockLender
- * the exchange is queued       QueueSend, EarlierRounds, and later SenderMakesWay
+ * the exchange is queued       QueueSend, EarlierRounds, and later SentLocks
  * a release step, a block ends ReleaseRule
  * the exchange ends            ExchangeEnd
  * a lost lock is asked for     Heir, HaltedWork

@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.copies.StepInProgress;
 import io.camelredlock.component.internal.copies.UnitReference;
 import io.camelredlock.core.Lease;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -111,7 +112,7 @@ final class TurnsBench {
         }
 
         ReentryTurn ask(boolean isCall) {
-            return turns.ask(ExchangeLineage.of(exchange, step != null ? step : madeBy), isCall);
+            return turns.ask(ExchangeLineage.of(exchange, step != null ? step : madeBy), isCall, List.of());
         }
     }
 }

@@ -25,17 +25,17 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A sender gives up its share in a lock where it would wait for itself, but never to wait for another lock. */
+/** A sender that asks for a lock does not wait for itself, and leaves its own only in the next round. */
 @Isolated
 @Tag("camel-contract")
-final class SenderMakesWayIT extends SendingRoutes {
+final class SenderAsksAgainIT extends SendingRoutes {
 
     private static final String ASK = "direct:ask";
 
     private final String other = name + "-other";
 
     @ParameterizedTest
-    @ValueSource(strings = {"step", "try", "policy", "use", "acquire", "Java's try", "part", "request", "new exchange"})
+    @ValueSource(strings = {"step", "try", "policy", "use", "part", "request", "new exchange"})
     void aSenderThatAsksAgainGetsTheLock(String way) throws Exception {
         start(r -> {
             r.from(START).to(step, AUDIT, ASK, LOOK);
@@ -44,8 +44,34 @@ final class SenderMakesWayIT extends SendingRoutes {
 
         call(START);
 
-        assertStory("free");
+        assertStory("held");
         assertThat(log.text()).doesNotContain("waits for its own lock");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"acquire", "Java's try"})
+    void aSenderThatReleasesGetsANewLeaseInJava(String way) throws Exception {
+        start(r -> {
+            r.from(START).to(step, AUDIT, release, ASK, LOOK);
+            addAsking(r, way, name);
+        });
+
+        call(START);
+
+        assertStory("free");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"permit", "Java's permit"})
+    void aSenderLeavesAPermitForANewOne(String way) throws Exception {
+        start(r -> {
+            r.from(START).to(step + "&permits=2", AUDIT, ASK, LOOK);
+            addAsking(r, way, name);
+        });
+
+        call(START);
+
+        assertStory("free");
     }
 
     @ParameterizedTest
@@ -154,7 +180,7 @@ final class SenderMakesWayIT extends SendingRoutes {
         sending.get();
     }
 
-    /** No sender can make way while it waits for a thread, so the manual advises a release step. */
+    /** No sender can yield to its queue while it waits for a thread, so the manual advises a release step. */
     @ParameterizedTest
     @ValueSource(strings = {"direct:pool", "seda:worker?waitForTaskToComplete=Always"})
     void sendersThatReleaseCanAskAgainOnOneSharedThread(String worker) throws Exception {
@@ -241,30 +267,8 @@ final class SenderMakesWayIT extends SendingRoutes {
         assertStory("asked", "asked", "held");
     }
 
-    @Test
-    void aSenderThatPollsAQueueMakesWay() throws Exception {
-        start(r -> r.from(START)
-                .to(step, AUDIT, LOOK)
-                .pollEnrich("seda:replies", 1)
-                .to(LOOK));
-
-        call(START);
-
-        assertStory("held", "free");
-    }
-
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "loop",
-                "loop with copies",
-                "split",
-                "shared split",
-                "parallel split",
-                "shared recipients",
-                "slip",
-                "Java's loop"
-            })
+    @ValueSource(strings = {"loop", "loop with copies", "split", "shared split", "parallel split", "shared recipients"})
     void roundsHoldOneLeaseAtATime(String shape) throws Exception {
         start(r -> {
             addRounds(r, shape);
@@ -284,15 +288,36 @@ final class SenderMakesWayIT extends SendingRoutes {
         assertThat(warnings()).isEmpty();
     }
 
+    /** Camel shows no rounds here, so they count as calls until there are many. */
+    @ParameterizedTest
+    @ValueSource(strings = {"slip", "Java's loop"})
+    void hiddenRoundsHoldFewLeasesAtATime(String shape) throws Exception {
+        start(r -> {
+            RouteDefinition route = r.from(START);
+            if (shape.equals("slip")) {
+                route.routingSlip(r.constant("direct:round,".repeat(29) + "direct:round"));
+            } else {
+                route.process(e ->
+                        IntStream.range(0, 30).forEach(round -> locks.template().send("direct:round", e)));
+            }
+            r.from("direct:round")
+                    .setHeader("item", () -> name + sent.size())
+                    .to(step + "&lockName=${header.item}", AUDIT)
+                    .process(exchange ->
+                            assertThat(sent).filteredOn(Lease::isValid).hasSizeBetween(1, 10));
+        });
+
+        call(START);
+
+        assertThat(sent).hasSize(30);
+        assertStory();
+    }
+
     private void addRounds(RouteBuilder r, String shape) {
         RouteDefinition route = r.from(START).setBody(r.constant("direct:round,".repeat(7) + "direct:round"));
         switch (shape) {
             case "loop" -> route.loop(8).to("direct:round");
             case "loop with copies" -> route.loop(8).copy().to("direct:round");
-            case "slip" -> route.routingSlip(r.body());
-            case "Java's loop" ->
-                route.process(e ->
-                        IntStream.range(0, 8).forEach(round -> locks.template().send("direct:round", e)));
             case "split" -> route.split(r.body()).to("direct:round");
             case "shared split" -> route.split(r.body()).shareUnitOfWork().to("direct:round");
             case "parallel split" ->

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.camelredlock.component.internal.hold;
+
+import io.camelredlock.component.internal.copies.ExchangeLineage;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The unfinished exchanges to which one sender has taken a lease, also through its parts and through further queues.
+ * Thread-safe.
+ */
+public final class QueuedWork {
+
+    final ReentryTurns.Holder sender;
+
+    /** The number of open uses, by the id of their exchange. */
+    private final Map<String, Integer> open = new ConcurrentHashMap<>();
+
+    QueuedWork(ReentryTurns.Holder sender) {
+        this.sender = sender;
+    }
+
+    void add(String exchangeId) {
+        open.merge(exchangeId, 1, Integer::sum);
+    }
+
+    void remove(String exchangeId) {
+        open.computeIfPresent(exchangeId, (id, count) -> count == 1 ? null : count - 1);
+    }
+
+    public boolean isOpen() {
+        return !open.isEmpty();
+    }
+
+    /** Whether the exchange is one of these, or a copy for which one of them waits. */
+    boolean includes(ExchangeLineage exchange) {
+        return exchange.isWithin(open::containsKey);
+    }
+}
