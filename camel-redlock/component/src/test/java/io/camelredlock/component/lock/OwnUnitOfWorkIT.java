@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.ResequenceDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.junit.jupiter.api.Tag;
@@ -66,13 +67,13 @@ final class OwnUnitOfWorkIT extends OneLockContext {
                         .shareUnitOfWork()
                         .parallelProcessing()
                         .to(BOOK);
+            // They call no route, because Camel's inner split fails if a part beside it is in another route.
             case "nested parts", "nested parallel parts" ->
-                route.split(r.body())
+                book(route.split(r.body())
                         .shareUnitOfWork()
                         .parallelProcessing(shape.contains("parallel"))
                         .split(r.body())
-                        .shareUnitOfWork()
-                        .to(BOOK);
+                        .shareUnitOfWork());
             case "recipients" ->
                 route.recipientList(r.constant(BOOK + "," + BOOK)).shareUnitOfWork();
             case "topic" -> route.loadBalance().topic().to(BOOK, BOOK);
@@ -186,13 +187,16 @@ final class OwnUnitOfWorkIT extends OneLockContext {
 
     private void addBooking(RouteBuilder r) {
         r.onException(LockNotAcquiredException.class).process(locks.journal.step("refused"));
-        r.from(BOOK)
-                .to(LOCK)
+        book(r.from(BOOK));
+        r.from(FAIL).errorHandler(r.noErrorHandler()).to(LOCK).throwException(new IOException("on purpose"));
+    }
+
+    private void book(ProcessorDefinition<?> steps) {
+        steps.to(LOCK)
                 .process(locks.journal.step("in"))
                 .delay(100)
                 .syncDelayed()
                 .process(locks.journal.step("out"));
-        r.from(FAIL).errorHandler(r.noErrorHandler()).to(LOCK).throwException(new IOException("on purpose"));
     }
 
     private void assertThatBookingsFollowEachOther(int bookings) {
