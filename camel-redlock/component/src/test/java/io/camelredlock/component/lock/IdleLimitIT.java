@@ -70,7 +70,6 @@ final class IdleLimitIT extends OneLockContext {
     private static final List<String> ENDING = List.of(
             "waiting",
             "stopped-reader",
-            "purged",
             "resequenced",
             "manual",
             "chosen",
@@ -80,8 +79,8 @@ final class IdleLimitIT extends OneLockContext {
             "removed-split",
             "broken-handler");
 
-    /** These end at the limit too, but on Camel 4.24 with their sender, which gets the completions back. */
-    private static final List<String> DISCARDED = List.of("discarded", "discarded-key");
+    /** These end at the limit too, but Camel 4.24 runs their completions, or gives them back to the sender. */
+    private static final List<String> DISCARDED = List.of("discarded", "discarded-key", "purged");
 
     private static final List<String> IN_STEP = List.of(
             "delayed",
