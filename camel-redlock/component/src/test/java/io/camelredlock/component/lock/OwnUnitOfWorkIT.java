@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.LockNotAcquiredException;
+import io.camelredlock.component.RedlockPolicy;
 import io.camelredlock.component.fixture.OneLockContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -116,6 +117,73 @@ final class OwnUnitOfWorkIT extends OneLockContext {
         workMayEnd.countDown();
 
         assertThat(item.get().getException()).isNull();
+        assertThatBookingsFollowEachOther(2);
+    }
+
+    /** Such a lock does not last until the item ends, and its work goes on after the part that has taken it. */
+    @Test
+    void aPartWaitsForTheReleaseOfAManualLockOfAnother() throws Exception {
+        startRoutes(r -> {
+            r.from("direct:start")
+                    .split(r.constant("1,2,3"))
+                    .shareUnitOfWork()
+                    .parallelProcessing()
+                    .to(LOCK + "&scope=manual")
+                    .wireTap("direct:work");
+            r.from("direct:work")
+                    .process(locks.journal.step("in"))
+                    .delay(500)
+                    .syncDelayed()
+                    .process(locks.journal.step("out"))
+                    .to("redlock:orders?operation=release");
+        });
+
+        assertThat(locks.send("direct:start").getException()).isNull();
+
+        await().until(() -> locks.journal.count("out") == 3);
+        assertThatBookingsFollowEachOther(3);
+    }
+
+    @Test
+    void theNextAttemptEntersTheManualLockOfAFailedOne() throws Exception {
+        startRoutes(r -> {
+            r.from("direct:start").loadBalance().failover().to(FAIL, BOOK);
+            r.from(FAIL)
+                    .errorHandler(r.noErrorHandler())
+                    .to(LOCK + "&scope=manual")
+                    .throwException(new IOException("on purpose"));
+            r.from(BOOK).to(LOCK + "&scope=manual");
+        });
+
+        assertThat(locks.send("direct:start").getException()).isNull();
+    }
+
+    /** A policy leaves no lock to the item, so its wait is no deadlock, and a time-out would cost the message. */
+    @Test
+    @Tag("slow")
+    @Tag("lengthy")
+    void thePoliciesOfParallelPartsOutwaitEachOther() throws Exception {
+        RedlockPolicy policy = new RedlockPolicy();
+        policy.setResource("orders");
+        startRoutes(r -> {
+            r.onException(Exception.class).process(locks.journal.step("refused"));
+            r.from("seda:orders")
+                    .split(r.body())
+                    .shareUnitOfWork()
+                    .parallelProcessing()
+                    .policy(policy)
+                    .process(locks.journal.step("in"))
+                    .process(any -> workMayEnd.await())
+                    .process(locks.journal.step("out"));
+        });
+        locks.template().sendBody("seda:orders", List.of(1, 2));
+        await().until(() -> locks.component().redlock().waiters() > 0 && locks.journal.has("in"));
+        Duration timeout = locks.component().redlock().options().timeout();
+        await().during(timeout.plusSeconds(3)).until(() -> locks.journal.has("in"));
+
+        workMayEnd.countDown();
+
+        await().until(() -> locks.journal.count("out") == 2 || locks.journal.has("refused"));
         assertThatBookingsFollowEachOther(2);
     }
 
