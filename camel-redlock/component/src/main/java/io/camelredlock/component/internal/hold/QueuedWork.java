@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.hold;
 
 import io.camelredlock.component.internal.copies.ExchangeLineage;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -11,13 +12,19 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class QueuedWork {
 
-    final ReentryTurns.Holder sender;
+    /** The end of the sender, which also tells it from the other holders. */
+    final CompletableFuture<?> endOfSender;
 
     /** The number of open uses, by the id of their exchange. */
     private final Map<String, Integer> open = new ConcurrentHashMap<>();
 
-    QueuedWork(ReentryTurns.Holder sender) {
-        this.sender = sender;
+    QueuedWork(CompletableFuture<?> endOfSender) {
+        this.endOfSender = endOfSender;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean isOfSender(CompletableFuture<?> end) {
+        return endOfSender == end;
     }
 
     void add(String exchangeId) {

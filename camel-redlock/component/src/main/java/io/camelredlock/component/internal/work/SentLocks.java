@@ -103,7 +103,7 @@ public final class SentLocks {
     private static boolean isOfEarlierRound(Use use, Exchange exchange) {
         Hold.Site site = use.hold().site();
         return use.hasAcquired()
-                && site.isRoundBefore(ExchangeHolds.siteOf(exchange))
+                && site.isRoundBefore(Sites.of(exchange))
                 && ExchangeWork.lineageOf(exchange).origins().stream()
                         .noneMatch(step -> step.exchangeId().equals(site.exchangeId()));
     }
