@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -117,6 +118,40 @@ class AcquireLoopTest {
         cluster.pass(Duration.ofSeconds(2));
 
         assertThat(served).hasSize(20).isSorted();
+    }
+
+    /** An attempt for each would flood the nodes, and those that then time out would report an outage. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCrowdThatTimesOutTogetherSharesItsLastAttempt(boolean isOutage) {
+        assertThat(cluster.tryAcquire(a, "orders")).isPresent();
+        b.links().forEach(link -> link.loseReplies(isOutage));
+        List<CompletableFuture<Object>> crowd = Stream.generate(() -> contend(b, Duration.ofSeconds(2))
+                        .<Object>handle((lease, failure) -> failure == null ? lease : failure.getClass()))
+                .limit(1_000)
+                .toList();
+
+        cluster.pass(
+                Duration.ofSeconds(2).plus(b.redlock().options().nodeTimeout()).plusMillis(10));
+
+        assertThat(crowd)
+                .map(caller -> caller.getNow("still waits"))
+                .containsOnly(isOutage ? QuorumUnreachableException.class : Optional.empty());
+        assertThat(attempts()).isLessThan(20);
+    }
+
+    @Test
+    void aWaiterAsksItselfIfTheSharedAttemptIsCancelled() {
+        assertThat(cluster.tryAcquire(a, "orders")).isPresent();
+        CompletableFuture<Optional<Lease>> first = contend(b, Duration.ofSeconds(30));
+        CompletableFuture<Optional<Lease>> asking = contend(b, Duration.ofSeconds(1));
+        CompletableFuture<Optional<Lease>> sharing = contend(b, Duration.ofSeconds(1));
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(asking.cancel(false)).isTrue();
+
+        assertThat(cluster.await(sharing, Duration.ofSeconds(3))).isEmpty();
+        assertThat(first).isNotDone();
     }
 
     @Test

@@ -12,12 +12,14 @@ import io.netty.channel.DefaultEventLoop;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.camel.AsyncCallback;
@@ -198,6 +201,25 @@ final class CallersThreadIT extends OneLockContext {
         } finally {
             server.stop(0);
         }
+    }
+
+    /** Thousands of callers may wait at once. Load can only make the count smaller. */
+    @Test
+    void aWaitingCallerSeldomWakes() throws Exception {
+        startRoutes(r -> r.from("direct:in").to(LOCK));
+        Lease theirs = locks.keptByOther("orders");
+        Thread caller = Thread.ofPlatform().start(() -> locks.send("direct:in"));
+        LongSupplier waits = () -> ManagementFactory.getThreadMXBean()
+                .getThreadInfo(caller.threadId())
+                .getWaitedCount();
+        await().until(() -> locks.component().redlock().waiters() == 1);
+        long before = waits.getAsLong();
+
+        await().during(Duration.ofSeconds(2)).until(caller::isAlive);
+
+        assertThat(waits.getAsLong() - before).isLessThan(10);
+        theirs.release();
+        caller.join();
     }
 
     /** A client of Netty or Vert.x delivers each reply on its loop, also that of the holder. */
