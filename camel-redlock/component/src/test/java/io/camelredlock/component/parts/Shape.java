@@ -5,6 +5,7 @@ import static org.apache.camel.builder.Builder.body;
 import static org.apache.camel.builder.Builder.constant;
 import static org.apache.camel.builder.Builder.exchangeProperty;
 
+import io.camelredlock.component.fixture.CamelRelease;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
@@ -90,17 +91,32 @@ enum Shape {
 
     /**
      * We cannot see the sends of the first four. Camel fails a breaker that it has stopped, and the last has a step
-     * left.
+     * left. Camel 4.24 may also have rejected parts that a strategy has dropped.
      */
     boolean failsIfItEndsLate() {
         return Set.of(
-                        RECIPIENT_STRATEGY,
-                        SLIP_OF_ROUTES,
-                        SLIP_OF_BEANS,
-                        ROUTER,
-                        BREAKER,
-                        BREAKER_IN_SPLIT,
-                        SPLIT_THEN_STEP)
+                                RECIPIENT_STRATEGY,
+                                SLIP_OF_ROUTES,
+                                SLIP_OF_BEANS,
+                                ROUTER,
+                                BREAKER,
+                                BREAKER_IN_SPLIT,
+                                SPLIT_THEN_STEP)
+                        .contains(this)
+                || (CamelRelease.isAtLeast("4.24") && splitsWithStrategy());
+    }
+
+    private boolean splitsWithStrategy() {
+        return Set.of(
+                        OWN_STRATEGY,
+                        GROUPED_BODIES,
+                        USE_ORIGINAL,
+                        NESTED,
+                        CALLED_SPLIT,
+                        CALLED_AFTER_CATCH,
+                        IN_CHOICE,
+                        TRANSACTED,
+                        MULTICAST_STRATEGY)
                 .contains(this);
     }
 
