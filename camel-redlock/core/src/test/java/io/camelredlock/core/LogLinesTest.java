@@ -90,13 +90,13 @@ class LogLinesTest {
 
     @Test
     void aNameCannotForgeALine() {
-        String name = "x\nFORGED\r\u001b[2J\u2028";
+        String name = "x\nFORGED\r\u001b[2J\u2028y";
         a.redlock().election(name, new ElectionListener() {}).start();
         Lease lease = cluster.tryAcquire(a, name).orElseThrow();
         cluster.await(a.redlock().forceReleaseAsync(Resource.lock(name)));
         Throwable lost = cluster.awaitFailure(lease.extendAsync(Duration.ofSeconds(3)));
 
-        String escaped = "x\\nFORGED\\u000d\\u001b[2J\\u2028";
+        String escaped = "x\\nFORGED\\u000d\\u001b[2J\\u2028y";
         assertThat(lines("FORGED")).hasSize(3).allMatch(line -> line.contains(escaped));
         assertThat(lost).hasMessageContaining(escaped);
     }
