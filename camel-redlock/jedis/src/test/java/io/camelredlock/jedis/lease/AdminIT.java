@@ -126,7 +126,7 @@ class AdminIT {
                 Engines.at(nodes.addresses()).keyPrefix(prefix),
                 RedlockOptions.builder().takeover(Takeover.CLASSIC)));
         nodes.forEach(node -> node.command("FLUSHALL"));
-        List<String> names = List.of("a b\n", "größe", "{x}y");
+        List<String> names = List.of("a\n b", "größe", "{x}y");
         names.forEach(name -> Engines.hold(redlock, name));
         Engines.hold(redlock, "released").release();
         LeaderElection election = redlock.election("jobs", new ElectionListener() {});
