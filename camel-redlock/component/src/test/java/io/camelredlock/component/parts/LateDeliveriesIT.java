@@ -160,7 +160,8 @@ class LateDeliveriesIT extends OneItem {
     private List<String> entriesOfMessage(Consumer<RouteDefinition> steps) throws Exception {
         start(queue, steps);
         member.context.createProducerTemplate().sendBody(queue, "order");
-        await().until(() -> journal.has("tried") && BROKER.messageCount(queue.substring("jms:".length())) == 0);
+        // The broker may also count no message while it takes a failed one back.
+        await().until(() -> journal.has("ended well") && BROKER.messageCount(queue.substring("jms:".length())) == 0);
         return journal.entries();
     }
 
