@@ -216,6 +216,7 @@ final class HolderNeedsThreadIT extends OneLockContext {
                     .process(this::work);
         });
 
+        await().until(() -> BROKER.consumerCount("orders") == 2); // A single one would fetch both messages.
         queueWaiters("jms:orders", 2);
 
         await().until(() -> locks.journal.entries().size() == 2);

@@ -184,6 +184,7 @@ final class RepeatedTicksIT extends TwoTickingContexts {
 
     @Test
     void anOperatorRunsAFinishedTickAgainButNotWhileItRuns() throws Exception {
+        first.component().getConfiguration().setTtl(60_000L); // gives a busy node longer to answer
         first.start(TestRoutes.of(r -> {
             r.from(nightly).to("direct:job");
             r.from("direct:job").to(step).process(longWork());
