@@ -230,6 +230,7 @@ final class SourceFindingsTest extends RoutesAtRest {
                     led(r, "client-commits", "kafka:i" + off + "&additionalProperties.enable.auto.commit=true");
                 }))
                 .containsExactly(
+                        "batches:kafka-loses-batch",
                         "master:kafka-forgets-position",
                         "policy:kafka-forgets-position",
                         "without-group:kafka-forgets-position");

@@ -53,7 +53,7 @@ class ConsumerTableTest {
             kafka:a?groupId=b&batching=true&allowManualCommit=true | CAN_WAIT || skips the batch
             kafka:a?breakOnFirstError=true&groupId=b&batching=true&allowManualCommit=true | CAN_WAIT REDELIVERS | 300 |
             kafka:a?breakOnFirstError=true&batching=true&allowManualCommit=true&kafkaManualCommitFactory=b | CAN_WAIT || commits the failed batch
-            kafka:a?breakOnFirstError=true&groupId=b&batching=true&autoCommitEnable=false | CAN_WAIT REDELIVERS | 300 |
+            kafka:a?breakOnFirstError=true&groupId=b&batching=true&autoCommitEnable=false | CAN_WAIT || commits the failed batch
             file:a | CAN_WAIT REDELIVERS ||
             file:a?readLock=idempotent-changed | CAN_WAIT REDELIVERS ||
             file:a?readLock=idempotent-changed&readLockRemoveOnRollback=false | CAN_WAIT || counts the file as done
