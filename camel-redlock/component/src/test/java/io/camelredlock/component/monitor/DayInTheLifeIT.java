@@ -36,6 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 final class DayInTheLifeIT {
 
     private static final String GAIN = "INFO This member is now the leader of 'orders' (fencing token *)";
+    private static final String START = "INFO This member leads 'orders', and has started the consumer of *";
+    private static final String STOP = "INFO This member no longer leads 'orders', and has stopped consuming *";
     private static final String OUTAGE = "WARN Node 127.0.0.1:* gives no vote: *";
     private static final String RECOVERY = "INFO Node 127.0.0.1:* votes again";
 
@@ -50,7 +52,7 @@ final class DayInTheLifeIT {
                 JvmProcess member = startMember(nodes, settings)) {
             logs("INFO Member a-* leads 'orders'; this member follows");
             leader.stop();
-            logs(GAIN);
+            logs(GAIN, START);
             freeALock(member);
             sufferOutages(nodes.get(0).proxy());
             restartRedis(nodes.get(0));
@@ -76,9 +78,9 @@ final class DayInTheLifeIT {
         logs(RECOVERY);
 
         beginOutage(network);
-        logs("WARN Lease on [leadership of 'orders'] lost: EXPIRED*");
+        logs("WARN Lease on [leadership of 'orders'] lost: EXPIRED*", STOP);
         network.heal();
-        logs(RECOVERY, GAIN);
+        logs(RECOVERY, GAIN, START);
     }
 
     private void beginOutage(FaultProxy network) {
@@ -94,8 +96,9 @@ final class DayInTheLifeIT {
         logs(
                 RECOVERY,
                 "WARN Lease on [leadership of 'orders'] lost: *Redis lost the lock*",
-                "INFO Node 127.0.0.1:*: Redis restarted. New locks wait * ms*");
-        logs(GAIN);
+                "INFO Node 127.0.0.1:*: Redis restarted. New locks wait * ms*",
+                STOP);
+        logs(GAIN, START);
     }
 
     private void stopWhileWorking(JvmProcess member) {

@@ -71,6 +71,9 @@ final class ProductionDrillIT {
         properties.put("inbox", folder.resolve("inbox").toString());
         properties.put("ledgers", folder.toString());
         properties.put("member", "drilled");
+        // Camel's security policy resolves these, although the drill's Redis has no password.
+        properties.put("REDIS_PASSWORD", "");
+        properties.put("SENTINEL_PASSWORD", "");
         return properties.entrySet().stream().map(each -> "--" + each).toArray(String[]::new);
     }
 
