@@ -2,8 +2,10 @@
 package io.camelredlock.testkit.jars;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,13 +14,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 final class KitJarsIT {
 
+    @TempDir
+    Path temporary;
+
+    /** The guard of the JVM outlives it, and then removes its own folder. JUnit must not delete that meanwhile. */
+    @AfterEach
+    void awaitGuard() {
+        Path running = temporary.resolve("camel-redlock-testkit-" + System.getProperty("user.name") + "/running");
+        await().untilAsserted(() -> assertThat(running).isEmptyDirectory());
+    }
+
     @Test
-    void redisStartsFromTheModulePath(@TempDir Path temporary) {
+    void redisStartsFromTheModulePath() {
         assertThat(KitJars.runOnModulePath(temporary)).contains("Redis 7.0.15 from module redlock.testkit");
     }
 
     @Test
-    void onlyWindowsNeedsTheJarForWindows(@TempDir Path temporary) {
+    void onlyWindowsNeedsTheJarForWindows() {
         assertThat(KitJars.runWithoutRedisForWindows(temporary)).contains("Redis 7.0.15");
     }
 }
