@@ -15,32 +15,16 @@ public enum Takeover {
      */
     CLASSIC,
     /**
-     * The new holder waits as with {@link #GUARDED}, but a leader keeps its term when its only Redis fails over or
-     * restarts (S-Y). In return, the successor of a leader that did not release also waits until it has confirmed that
-     * its server is still the master.
-     */
-    CONFIRMED,
-    /**
      * The new holder waits as with {@link #GUARDED}, but the engine also uses servers that hide their identity (S-T9).
      * On those it notices an empty server, but no restart or fail-over that loses only the latest writes.
      */
     MARKER,
     /**
-     * Leaders behave as with {@link #CONFIRMED}. For all other leases, the wait after a fail-over or restart of the
-     * only Redis ends as soon as all members have reached the new server, and running leases go on (S-P).
+     * The default. The new holder waits as with {@link #GUARDED}. But after a restart or fail-over of the only Redis,
+     * the wait ends as soon as all members have reached the new server, and running leases go on (S-P). In return, a
+     * member that starts after all others have vanished waits until their leases must have ended.
      */
     ROLL_CALL;
-
-    /**
-     * Returns whether a leader keeps its term when its only Redis fails over. Such a mode needs Sentinels or {@code
-     * addressLag}.
-     */
-    public boolean keepsTerms() {
-        return switch (this) {
-            case CONFIRMED, ROLL_CALL -> true;
-            case GUARDED, STRICT, CLASSIC, MARKER -> false;
-        };
-    }
 
     /**
      * Returns whether a new holder ever waits for earlier leases. Such a mode checks the data and the clock of each
@@ -48,7 +32,7 @@ public enum Takeover {
      */
     public boolean mayWait() {
         return switch (this) {
-            case GUARDED, STRICT, CONFIRMED, MARKER, ROLL_CALL -> true;
+            case GUARDED, STRICT, MARKER, ROLL_CALL -> true;
             case CLASSIC -> false;
         };
     }
@@ -57,7 +41,7 @@ public enum Takeover {
     public boolean alwaysWaits() {
         return switch (this) {
             case STRICT -> true;
-            case GUARDED, CLASSIC, CONFIRMED, MARKER, ROLL_CALL -> false;
+            case GUARDED, CLASSIC, MARKER, ROLL_CALL -> false;
         };
     }
 
@@ -65,7 +49,7 @@ public enum Takeover {
     public boolean hasRollCall() {
         return switch (this) {
             case ROLL_CALL -> true;
-            case GUARDED, STRICT, CLASSIC, CONFIRMED, MARKER -> false;
+            case GUARDED, STRICT, CLASSIC, MARKER -> false;
         };
     }
 }

@@ -28,10 +28,6 @@ public enum TakeoverCause {
     UNCHECKED_SERVER,
     /** The member always waits: {@link Takeover#STRICT}. */
     STRICT,
-    /**
-     * An earlier leader may have kept its term on another server: {@link Takeover#CONFIRMED}. Only leaderships wait.
-     */
-    UNCONFIRMED_MASTER,
     /** The member waits for the others to report, or until they can hold no lock: {@link Takeover#ROLL_CALL}. */
     ROLL_CALL
 }

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  *     waits that much longer for this incarnation (S-D3)
  * @param suspicion why the client assumes such a server although this one shows no promotion, in words an operator can
  *     act on; else empty
- * @param confirmation present if a leader may keep its term on another server: see {@link Takeover#CONFIRMED}
+ * @param confirmation present if the member takes part in a roll call: see {@link Takeover#ROLL_CALL}
  */
 public record Mandate(
         OptionalLong askedNanos, Duration predecessorLag, String suspicion, Optional<Confirmation> confirmation) {

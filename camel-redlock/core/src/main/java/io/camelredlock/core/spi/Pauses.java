@@ -153,7 +153,7 @@ public final class Pauses {
      */
     public boolean mayHaveForgottenHolder(Resource resource) {
         return latest(resource.name())
-                .filter(pause -> forgotten.mayExist(resource, Duration.between(pause.since(), now())))
+                .filter(pause -> forgotten.mayExist(Duration.between(pause.since(), now())))
                 .isPresent();
     }
 

@@ -36,6 +36,16 @@ public interface ForwardingNode extends Node {
     }
 
     @Override
+    default boolean hasOwnKeys() {
+        return link().hasOwnKeys();
+    }
+
+    @Override
+    default void confirmSoon() {
+        link().confirmSoon();
+    }
+
+    @Override
     default void close() {
         link().close();
     }

@@ -51,7 +51,7 @@ final class Failovers {
 
     /** {@code confirmed} adds the faults that endanger a leader which keeps its term (S-Y). */
     void begin(Takeover mode) {
-        keepsTerms = mode.keepsTerms();
+        keepsTerms = mode.hasRollCall();
         hasRollCall = mode == Takeover.ROLL_CALL;
         if (!kind.failsOver()) {
             return;

@@ -69,7 +69,7 @@ final class Faults {
         // A double fault or an outage needs a holder and a fail-over a leader, and frequent faults would leave none.
         rarity = world.extras().contains(Extra.DOUBLE_FAULTS) || world.extras().contains(Extra.OUTAGES)
                 ? 8
-                : scope.takeover().keepsTerms() ? 3 : 1;
+                : scope.takeover().hasRollCall() ? 3 : 1;
         if (scope.takeover() == Takeover.ROLL_CALL) {
             rarity *= 1 + random.nextInt(4); // A roll call needs all members.
         }
@@ -84,7 +84,7 @@ final class Faults {
      * confirmed}.
      */
     static int stretch(RedlockOptions options) {
-        return options.mixedTtl() ? 7 : options.takeover().keepsTerms() ? 4 : 1;
+        return options.mixedTtl() ? 7 : options.takeover().hasRollCall() ? 4 : 1;
     }
 
     private void plan() {
@@ -227,7 +227,7 @@ final class Faults {
     }
 
     private Resource target() {
-        boolean hitsLeader = scope.takeover() == Takeover.CONFIRMED
+        boolean hitsLeader = scope.takeover() == Takeover.ROLL_CALL
                 || (scope.takeover() == Takeover.ROLL_CALL && random.nextInt(4) == 0);
         return hitsLeader ? SimulatedCandidate.LEADERSHIP : world.lock();
     }

@@ -42,7 +42,7 @@ final class Recovery {
     static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
         Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : options.longestHold();
-        Duration confirmation = options.takeover().keepsTerms() && topology == ModelGroup.Kind.ADDRESS
+        Duration confirmation = options.takeover().hasRollCall() && topology == ModelGroup.Kind.ADDRESS
                 ? lag(options, topology).multipliedBy(2).plus(options.longestHold()) // S-Y5
                 : Duration.ZERO;
         return leftOver.plus(takeover)

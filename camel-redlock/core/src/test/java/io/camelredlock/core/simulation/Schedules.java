@@ -52,7 +52,7 @@ public final class Schedules {
     private SchedulePlan plan(long seed) {
         long place = Math.floorMod(seed, MIX);
         Takeover trusting = switch (Math.floorMod(seed, VARIANTS_EVERY)) {
-            case 0, 20 -> Takeover.CONFIRMED;
+            case 0, 20 -> Takeover.ROLL_CALL;
             case 1 -> Takeover.MARKER;
             case 10, 30 -> Takeover.ROLL_CALL;
             default -> Takeover.GUARDED;

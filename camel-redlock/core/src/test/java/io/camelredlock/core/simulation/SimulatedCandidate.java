@@ -136,7 +136,7 @@ final class SimulatedCandidate implements SimulatedClient.Work, ElectionListener
     }
 
     private boolean keepsTerms() {
-        return process.redlock().options().takeover().keepsTerms();
+        return process.redlock().options().takeover().hasRollCall();
     }
 
     /**

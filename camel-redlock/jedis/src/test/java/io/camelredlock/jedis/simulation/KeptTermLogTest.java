@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class KeptTermLogTest {
 
     private final FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
-    private final Contender leader = scene.join(Takeover.CONFIRMED).compete();
+    private final Contender leader = scene.join(Takeover.ROLL_CALL).compete();
 
     private List<String> logOfFailOver(long afterMillis) {
         scene.pass(5_000);

@@ -38,7 +38,7 @@ class KeptTermTest {
     private static final long LONG = 40_000;
 
     private FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
-    private Contender leader = scene.join(Takeover.CONFIRMED);
+    private Contender leader = scene.join(Takeover.ROLL_CALL);
     private long term;
 
     private void lead(Kind kind) {
@@ -56,7 +56,7 @@ class KeptTermTest {
     }
 
     private Contender join() {
-        return scene.join(Takeover.CONFIRMED);
+        return scene.join(Takeover.ROLL_CALL);
     }
 
     private void cutLeaderOff() {
@@ -345,7 +345,7 @@ class KeptTermTest {
         scene.pass(700);
         assertThat(next.term()).isGreaterThan(term);
         assertThat(observer.heardOf()).endsWith(next.election().memberId());
-        assertThat(next.engine().takeoverDelay().map(TakeoverDelay::cause)).contains(TakeoverCause.UNCONFIRMED_MASTER);
+        assertThat(next.engine().takeoverDelay().map(TakeoverDelay::cause)).contains(TakeoverCause.ROLL_CALL);
         scene.pass(LONG);
         assertThat(next.engine().takeoverDelay()).isEmpty();
         assertChangeIsFree(next);
@@ -407,7 +407,7 @@ class KeptTermTest {
     @ParameterizedTest
     @ValueSource(strings = {"SENTINEL", "ADDRESS", "NEVER_MOVES"})
     void normalOperationSendsTheSameCommandsAsGuarded(String kind) {
-        assertThat(commands(Kind.valueOf(kind), Takeover.CONFIRMED))
+        assertThat(commands(Kind.valueOf(kind), Takeover.ROLL_CALL))
                 .isEqualTo(commands(Kind.valueOf(kind), Takeover.GUARDED));
     }
 

@@ -291,8 +291,7 @@ class RollCallTest {
         holding(member).compete();
         scene.pass(10_500);
         assertThat(member.term()).isZero();
-        assertThat(member.engine().takeoverDelay().map(TakeoverDelay::cause))
-                .contains(TakeoverCause.UNCONFIRMED_MASTER);
+        assertThat(member.engine().takeoverDelay().map(TakeoverDelay::cause)).contains(TakeoverCause.ROLL_CALL);
         scene.pass(SOON);
         assertThat(member.term()).isPositive();
     }

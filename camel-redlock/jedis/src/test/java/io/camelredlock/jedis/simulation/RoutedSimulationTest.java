@@ -30,7 +30,7 @@ class RoutedSimulationTest {
                     .containsAll(Stream.of(Figure.values())
                             .filter(Figure::needsRoutes)
                             .toList());
-            assertThat(schedules.figures(Takeover.CONFIRMED).occurred())
+            assertThat(schedules.figures(Takeover.ROLL_CALL).occurred())
                     .contains(
                             Figure.TERMS_KEPT,
                             Figure.EARLY_RETURN,

@@ -24,17 +24,6 @@ public final class TakeoverWaitForecast {
                 .isPresent();
     }
 
-    /**
-     * Like {@link #mustWait}, but also true while a new leader would wait only to confirm that its server is still the
-     * master ({@code takeover=confirmed}).
-     */
-    static boolean mayWait(Redlock engine) {
-        return mustWait(engine)
-                || engine.takeoverDelay()
-                        .filter(wait -> wait.cause() == TakeoverCause.UNCONFIRMED_MASTER)
-                        .isPresent();
-    }
-
     /** Returns the wait with which every leadership begins, whenever it is won. It is zero in most deployments. */
     public static Duration permanentWait(Redlock engine) {
         return engine.takeoverDelay()
@@ -43,12 +32,8 @@ public final class TakeoverWaitForecast {
                 .orElse(Duration.ZERO);
     }
 
-    /** Whether the wait begins with each leader's own grant, so that one who asks later also leads later. */
-    static boolean isOwn(TakeoverDelay wait) {
-        return isPermanent(wait) || wait.cause() == TakeoverCause.UNCONFIRMED_MASTER;
-    }
-
-    private static boolean isPermanent(TakeoverDelay wait) {
+    /** Such a wait begins with each leader's own grant, so one who asks later also leads later. */
+    static boolean isPermanent(TakeoverDelay wait) {
         return wait.cause() == TakeoverCause.STRICT || wait.cause() == TakeoverCause.UNCHECKED_SERVER;
     }
 }

@@ -49,9 +49,10 @@ final class Vacancies {
         // Some waits apply only to a lease that was not released. After an outage that is every lease, and otherwise
         // hardly any.
         Optional<TakeoverDelay> wait =
-                delay.filter(known -> known.everyLock() || hadOutage || TakeoverWaitForecast.isOwn(known));
+                delay.filter(known -> known.everyLock() || hadOutage || TakeoverWaitForecast.isPermanent(known));
         boolean isShared = reachesQuorum
-                && wait.filter(known -> !TakeoverWaitForecast.isOwn(known)).isPresent();
+                && wait.filter(known -> !TakeoverWaitForecast.isPermanent(known))
+                        .isPresent();
         if (isShared && !isWaitShared) {
             gatheringEndNanos = nowNanos + ttlNanos / 4;
         }

@@ -79,7 +79,7 @@ final class VacanciesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STRICT", "UNCHECKED_SERVER", "UNCONFIRMED_MASTER"})
+    @EnumSource(names = {"STRICT", "UNCHECKED_SERVER", "ROLL_CALL"})
     void aWaitOfEachLeaderBeginsAtOnceAndAddsToThePatienceOfBystanders(TakeoverCause cause) {
         wait = time -> Optional.of(new TakeoverDelay(cause, Duration.ofNanos(300), true, ""));
 

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With {@code takeover=rollCall}, keeps an attempt back until the roll call has admitted the member, which may then
+ * Keeps an attempt back until the roll call has admitted the member, which may then
  * hold locks on the node's present data (S-P2). It sends nothing. Confined to the serial executor of the caller.
  */
 final class RollCallAdmissionWait {

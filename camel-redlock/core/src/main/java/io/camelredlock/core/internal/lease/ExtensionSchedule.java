@@ -8,6 +8,7 @@ import io.camelredlock.core.internal.time.ResettableTimer;
 import io.camelredlock.core.internal.time.Timers;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,7 +78,17 @@ final class ExtensionSchedule {
             long asked = Math.min(ttl, lease.validity().ttl().toNanos());
             long period = (long) (options.extendPeriod().toNanos() * ((double) asked / ttl));
             long missing = Math.max(0, asked - lease.leftOnNodes().toNanos() - period / 2);
-            after(Math.max(period / 10, period - missing), step);
+            // An attempt that waits must soon notice that the earlier holder has resumed and released (S-J3).
+            long longest =
+                    lease.hasStarted() ? period : 2 * options.nodeTimeout().toNanos();
+            after(Math.min(longest, Math.max(period / 10, period - missing)), step);
+        }
+    }
+
+    /** For a round whose repeat helps only after an event, which then brings it forward. */
+    void afterNormalPause(Runnable step) {
+        if (automatic) {
+            after(options.extendPeriod().toNanos(), step);
         }
     }
 
@@ -118,12 +129,12 @@ final class ExtensionSchedule {
         }
         long ttl = lease.request().ttl().toNanos();
         if (lookAtWork()) {
-            lease.reachedMaxHold(false);
+            lease.holdEndsAt(OptionalLong.empty());
             return Duration.ofNanos(Math.max(ttl, left.toNanos()));
         }
         long allowed =
                 holdUntil - timers.nowNotAhead() + lease.validity().drift().toNanos();
-        lease.reachedMaxHold(allowed <= ttl);
+        lease.holdEndsAt(allowed <= ttl ? OptionalLong.of(holdUntil) : OptionalLong.empty());
         warnBeforeMaxHold(allowed);
         return Duration.ofNanos(Math.min(Math.max(ttl, left.toNanos()), allowed));
     }

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.pause;
 
-import io.camelredlock.core.Resource;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.internal.round.NodeGroup;
-import io.camelredlock.core.internal.round.NodeTrust;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -23,12 +21,10 @@ import java.util.stream.IntStream;
  */
 public record ForgottenHolders(NodeGroup nodes, Supplier<Optional<TakeoverDelay>> delay) {
 
-    public boolean mayExist(Resource resource, Duration sinceOrder) {
-        boolean isLeadership = resource.space() == Resource.Space.LEADERSHIP;
-        Optional<TakeoverCause> cause = delay.get()
-                .filter(wait -> wait.everyLock() || (isLeadership && wait.cause() == TakeoverCause.UNCONFIRMED_MASTER))
-                .map(TakeoverDelay::cause);
-        if (cause.filter(ForgottenHolders::endsByItself).isPresent() || (isLeadership && leadersWaitBeyondRollCall())) {
+    public boolean mayExist(Duration sinceOrder) {
+        Optional<TakeoverCause> cause =
+                delay.get().filter(TakeoverDelay::everyLock).map(TakeoverDelay::cause);
+        if (cause.filter(ForgottenHolders::endsByItself).isPresent()) {
             return true;
         }
         return (cause.isPresent() || mayOverlookLoss())
@@ -39,14 +35,8 @@ public record ForgottenHolders(NodeGroup nodes, Supplier<Optional<TakeoverDelay>
         return switch (cause) {
             case NEW_SERVER, RESTART, FAILOVER, FLUSH, VANISHED_KEY, CLOCK_STEP, PAUSE, FORCED_RELEASE, ROLL_CALL ->
                 true;
-            case STRICT, UNCHECKED_SERVER, EVICTION, UNCONFIRMED_MASTER -> false;
+            case STRICT, UNCHECKED_SERVER, EVICTION -> false;
         };
-    }
-
-    private boolean leadersWaitBeyondRollCall() {
-        NodeTrust trust = nodes.trust();
-        return trust.rule().hasRollCall()
-                && trust.histories().newDataLeftNanos(0, trust.passedTime().notAhead()) > 0;
     }
 
     /**
@@ -57,7 +47,7 @@ public record ForgottenHolders(NodeGroup nodes, Supplier<Optional<TakeoverDelay>
     private boolean mayOverlookLoss() {
         return switch (nodes.options().takeover()) {
             case CLASSIC, STRICT, MARKER -> true;
-            case GUARDED, CONFIRMED, ROLL_CALL ->
+            case GUARDED, ROLL_CALL ->
                 IntStream.range(0, nodes.size())
                         .anyMatch(node -> nodes.trust().histories().last(node).evictedMillis() != 0);
         };

@@ -35,19 +35,6 @@ public interface MasterLocator {
         return "";
     }
 
-    /** A fault in the settings that only a fail-over would reveal; empty if there is none. It never changes. */
-    default String failoverWarning() {
-        return "";
-    }
-
-    /**
-     * Returns the advice that the log and the fail-over check append to {@link #failoverWarning}. The node's remark
-     * leaves it out.
-     */
-    default String failoverAdvice() {
-        return "";
-    }
-
     /**
      * How long other members may still use the former master after a promotion; zero behind Sentinels and in a cluster
      * (S-D3).

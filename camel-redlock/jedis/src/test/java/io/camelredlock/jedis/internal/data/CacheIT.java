@@ -73,7 +73,7 @@ final class CacheIT {
             alone.tryAcquire("batch").orElseThrow().release();
             // This report comes from the rule that decides whether a new leader waits.
             return alone.takeoverDelay()
-                    .filter(wait -> wait.cause() == TakeoverCause.UNCONFIRMED_MASTER)
+                    .filter(wait -> wait.cause() == TakeoverCause.ROLL_CALL)
                     .isEmpty();
         }
     }

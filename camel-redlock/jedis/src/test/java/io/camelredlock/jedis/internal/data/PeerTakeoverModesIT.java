@@ -47,7 +47,7 @@ final class PeerTakeoverModesIT {
 
     private static PeerSettings peersOf(JedisOptions options) {
         RedlockOptions engine =
-                RedlockOptions.builder().takeover(Takeover.CONFIRMED).build();
+                RedlockOptions.builder().takeover(Takeover.ROLL_CALL).build();
         NodeSettings settings = new NodeSettings(options, engine, Runnable::run, Conversation.TICKER);
         return new PeerSettings(
                 settings,
@@ -56,6 +56,9 @@ final class PeerTakeoverModesIT {
     }
 
     private static String obstacle(PeerSettings peers) {
-        return peers.modes().confirm(0, Duration.ZERO, 3).orElseThrow().obstacle();
+        return peers.modes()
+                .confirm(0, Duration.ZERO, 0, Duration.ZERO, 3)
+                .orElseThrow()
+                .rollCallObstacle();
     }
 }

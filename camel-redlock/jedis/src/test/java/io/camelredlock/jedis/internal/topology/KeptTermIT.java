@@ -71,7 +71,7 @@ class KeptTermIT {
     }
 
     private static RedlockOptionsBuilder confirmed() {
-        return RedlockOptions.builder().takeover(Takeover.CONFIRMED);
+        return RedlockOptions.builder().takeover(Takeover.ROLL_CALL);
     }
 
     private static RedlockOptionsBuilder longTtl() {
@@ -322,7 +322,7 @@ class KeptTermIT {
             views.get(0).cut();
             assertReplaced(members, term);
             assertThat(members.engine(1).takeoverDelay().map(TakeoverDelay::cause))
-                    .contains(TakeoverCause.UNCONFIRMED_MASTER);
+                    .contains(TakeoverCause.ROLL_CALL);
         }
 
         /** A successor that had waited would report that its own successor may wait too. */
@@ -330,7 +330,7 @@ class KeptTermIT {
             members.stop(0);
             assertReplaced(members, term);
             assertThat(members.engine(1).takeoverDelay().map(TakeoverDelay::cause))
-                    .isNotEqualTo(Optional.of(TakeoverCause.UNCONFIRMED_MASTER));
+                    .isNotEqualTo(Optional.of(TakeoverCause.ROLL_CALL));
         }
 
         @Override

@@ -97,7 +97,7 @@ class RollCallIT {
         assertThat(held.release()).isEqualTo(Release.RELEASED);
         following.join();
         assertThat(next.takeoverDelay().orElseThrow())
-                .matches(wait -> wait.cause() == TakeoverCause.UNCONFIRMED_MASTER
+                .matches(wait -> wait.cause() == TakeoverCause.ROLL_CALL
                         && !wait.remaining().equals(Pair.LAG));
     }
 

@@ -30,7 +30,7 @@ final class SimulatedModes implements Confirming {
         this.clock = clock;
         this.options = options;
         this.life = options.maxTtl().multipliedBy(3);
-        this.modes = new PeerTakeoverModes(options.takeover(), life);
+        this.modes = new PeerTakeoverModes(options.takeover().hasRollCall(), life);
     }
 
     @Override
@@ -44,13 +44,16 @@ final class SimulatedModes implements Confirming {
             notedOn = connection;
             notedNanos = clock.nanos();
             ModelTraces notes = group.traces(link.server());
-            notes.noteMode(PeerTakeoverModes.word(options.takeover()), life);
+            notes.noteMode(
+                    PeerTakeoverModes.word(
+                            options.takeover(), options.takeover().hasRollCall()),
+                    life);
             modes.saw(notes.modes(), isArrival, notedNanos);
         }
     }
 
     @Override
     public Optional<Confirmation> confirm(long checkedNanos, Duration lag, long sentNanos) {
-        return modes.confirm(checkedNanos, lag, sentNanos);
+        return modes.confirm(checkedNanos, lag, 0, Duration.ZERO, sentNanos);
     }
 }
