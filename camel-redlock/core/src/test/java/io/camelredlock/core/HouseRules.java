@@ -130,7 +130,7 @@ public final class HouseRules {
 
     private HouseRules() {}
 
-    /** No two source files may depend on each other, directly or through others; see {@link Rings}. */
+    /** No classes of different packages may depend on each other, directly or through others; see {@link Rings}. */
     public static ArchCondition<JavaClass> formNoRing() {
         return new Rings();
     }

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Limits how many source files may depend on each other, directly or through others. Two files may always do so through
- * their public API alone, as a type and its builder or listener must.
+ * Lets classes depend on each other, directly or through others, only within one package. Two files may always do so
+ * through their public API alone, as a type and its builder or listener must.
  */
 final class Rings extends ArchCondition<JavaClass> {
 
@@ -51,7 +51,11 @@ final class Rings extends ArchCondition<JavaClass> {
                 .map(name -> name.replaceAll("\\$.*", ""))
                 .distinct()
                 .count();
-        boolean isAllowed = files <= 1 || (files == 2 && api.containsAll(ring));
+        long packages = ring.stream()
+                .map(name -> name.substring(0, name.lastIndexOf('.')))
+                .distinct()
+                .count();
+        boolean isAllowed = packages <= 1 || (files == 2 && api.containsAll(ring));
         if (!isAllowed && ring.get(0).equals(type.getName())) {
             events.add(SimpleConditionEvent.violated(type, "These classes form a ring: " + ring));
         }

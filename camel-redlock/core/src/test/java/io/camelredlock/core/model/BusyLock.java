@@ -8,6 +8,7 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.spi.Environment;
 import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
@@ -167,8 +168,10 @@ public final class BusyLock {
             Engine engine, double tripMillis, UnaryOperator<LeaseRequest> change) {
         int member = ++members;
         ClientClock clock = new ClientClock(time, 1);
-        RedlockOptions options =
-                RedlockOptions.builder().memberId("member-" + member).build();
+        RedlockOptions options = RedlockOptions.builder()
+                .memberId("member-" + member)
+                .takeover(Takeover.GUARDED)
+                .build();
         List<ModelNode> links = cluster.servers().stream()
                 .map(server -> new ModelNode(time, clock, server))
                 .toList();

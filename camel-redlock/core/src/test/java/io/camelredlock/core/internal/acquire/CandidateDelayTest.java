@@ -13,6 +13,7 @@ import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.simulation.MutedLog;
+import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -46,6 +47,8 @@ class CandidateDelayTest {
         long outage = millisUntil(() -> !former.isLeader());
         cluster.pass(Duration.ofMillis(200));
         near.links().forEach(link -> link.down(false));
+        // A late release would spare this member its wait too (S-J3).
+        near.links().forEach(link -> link.refuse(command -> command.verb() == Verb.RESUME));
 
         assertThat(outage + millisUntil(() -> former.isLeader() || follower.isLeader()))
                 .isLessThan(10_000);

@@ -7,6 +7,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
@@ -35,8 +36,10 @@ class UnknownEndTest {
         link.checkEvery(Duration.ofMillis(750));
         Node node = new RewritingNode(
                 link, shown -> new Evidence(shown.incarnation(), shown.clock(), shown.vanished(), shown.neverClean()));
-        RedlockOptions options =
-                RedlockOptions.builder().ttl(Duration.ofSeconds(3)).build();
+        RedlockOptions options = RedlockOptions.builder()
+                .ttl(Duration.ofSeconds(3))
+                .takeover(Takeover.GUARDED)
+                .build();
         Environment environment = new Environment(clock, clock, Runnable::run, new Random(1), () -> {});
         return new Member(List.of(link), new Redlock(List.of(node), options, environment));
     }
@@ -57,8 +60,10 @@ class UnknownEndTest {
 
     @Test
     void aSteadyClockCostsNoWait() {
-        assertThat(cluster.tryAcquire(doubter, "orders")).isPresent();
-        assertThat(server.waits()).isZero();
+        Redlock engine = doubter.redlock();
+
+        assertThat(cluster.await(engine.acquireAsync(engine.request("orders")), Duration.ofMillis(20)))
+                .isPresent();
     }
 
     @Test

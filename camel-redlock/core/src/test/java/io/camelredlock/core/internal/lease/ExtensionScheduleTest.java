@@ -9,6 +9,7 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Loss;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ForwardingNode;
 import io.camelredlock.core.model.ModelCluster;
@@ -132,7 +133,7 @@ class ExtensionScheduleTest {
                 new ModelNode(single.time(), clock, single.servers().get(0)), new ArrayList<>());
         Redlock engine = new Redlock(
                 List.of(node),
-                RedlockOptions.defaults(),
+                RedlockOptions.builder().takeover(Takeover.GUARDED).build(),
                 new Environment(clock, clock, Runnable::run, new Random(1), () -> {}));
         single.await(engine.acquireAsync(engine.request("orders").autoExtend(true)));
 

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -197,7 +198,8 @@ final class LostLeaseClaimTest {
     @Test
     void theReleaseOfAnHeirEndsNoClaimThatIsLate() {
         Lease outer = work(request(worker));
-        member.link(0).refuse(command -> command.verb() == Verb.EXTEND || command.verb() == Verb.CLAIM);
+        member.link(0)
+                .refuse(command -> Set.of(Verb.EXTEND, Verb.RESUME, Verb.CLAIM).contains(command.verb()));
         cluster.pass(MINUTE);
         member.link(0).refuse(command -> command.verb() == Verb.CLAIM);
         cluster.await(work(request(worker).heirOf(outer)).releaseAsync());
@@ -211,7 +213,8 @@ final class LostLeaseClaimTest {
     @Test
     void anotherThreadWaitsEvenIfItReachesTheNodeBeforeTheClaim() {
         Lease lease = work(request(worker));
-        member.link(0).refuse(command -> command.verb() == Verb.EXTEND || command.verb() == Verb.CLAIM);
+        member.link(0)
+                .refuse(command -> Set.of(Verb.EXTEND, Verb.RESUME, Verb.CLAIM).contains(command.verb()));
         CompletableFuture<Optional<Lease>> waiter = waiter(worker);
 
         assertWaits(waiter, MINUTE);

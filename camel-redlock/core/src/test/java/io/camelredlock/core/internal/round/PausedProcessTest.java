@@ -8,6 +8,7 @@ import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Release;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelNode;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.Test;
 /** The member's own process pauses while a round is under way. */
 class PausedProcessTest {
 
-    private static final RedlockOptions OPTIONS = RedlockOptions.defaults();
+    private static final RedlockOptions OPTIONS =
+            RedlockOptions.builder().takeover(Takeover.GUARDED).build();
     private static final Duration PAUSE = OPTIONS.nodeTimeout().multipliedBy(4);
 
     private final ModelCluster cluster = new ModelCluster(1);
