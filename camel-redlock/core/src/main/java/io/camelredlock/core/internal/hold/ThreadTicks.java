@@ -5,6 +5,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.internal.concurrent.FailureGuard;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LossReasons;
+import io.camelredlock.core.spi.LeaseWatch;
 import io.camelredlock.core.spi.ThreadLocks;
 import io.camelredlock.core.spi.TickPatience;
 import java.util.Optional;
@@ -104,10 +105,7 @@ final class ThreadTicks {
         }
 
         private static boolean isLost(Lease lease) {
-            return CallScopedLease.unwrap(lease)
-                    .loss()
-                    .filter(LossReasons::isUnexpected)
-                    .isPresent();
+            return LeaseWatch.of(lease).loss().filter(LossReasons::isUnexpected).isPresent();
         }
 
         @Override

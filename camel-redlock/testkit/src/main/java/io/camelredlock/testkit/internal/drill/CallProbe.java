@@ -172,7 +172,10 @@ final class CallProbe {
     /** Only peeks, because a job that has been told of its loss is repeated, even if it returns. */
     private static BooleanSupplier lossOfTick() {
         JobRun run = (JobRun) ((Optional<?>) askStarter("internal.job.CurrentJobCall", "run")).orElseThrow();
-        return () -> run.peekLoss().isPresent();
+        return () -> {
+            run.watch().endDoubt();
+            return run.watch().hasEnded();
+        };
     }
 
     private static BooleanSupplier lossOfLock() {
