@@ -26,12 +26,10 @@ import java.util.concurrent.Future;
 /**
  * Measures each event on each topology: for how long a member gets no free lock, the longest gap between two holders
  * of a contended lock, whether a lease survives, and for how long no member leads in {@code guarded} and in {@code
- * confirmed}. The time includes the event itself. The cases mostly wait, so topologies, options and series of events
+ * rollCall}. The time includes the event itself. The cases mostly wait, so topologies, options and series of events
  * run side by side.
  *
- * <p>The recommended options are {@code maxTtl=10s} and, for an address that moves, {@code addressLag=10s}. The mode
- * {@code confirmed} needs {@code addressLag}, so it has it among the default options too: 10 s for that address, and 0
- * for one server.
+ * <p>The recommended options are {@code maxTtl=10s} and, for an address that moves, {@code addressLag=10s}.
  */
 final class EventCosts {
 
@@ -120,7 +118,7 @@ final class EventCosts {
     private void startLeaders(Deployment servers) throws InterruptedException {
         leaders.put(Takeover.GUARDED, new Leaders(() -> connect(servers.address()), threads));
         if (topology != Topology.THREE_NODES && topology != Topology.THREE_SHARDS) {
-            leaders.put(Takeover.CONFIRMED, new Leaders(() -> connect(servers.address(), Takeover.CONFIRMED), threads));
+            leaders.put(Takeover.ROLL_CALL, new Leaders(() -> connect(servers.address(), Takeover.ROLL_CALL), threads));
         }
         for (Leaders ofMode : leaders.values()) {
             ofMode.gapSeconds();
@@ -184,11 +182,8 @@ final class EventCosts {
         if (isRecommended && topology == Topology.ONE_ADDRESS) {
             nodes.addressLag(RECOMMENDED_LAG);
         }
-        if (takeover == Takeover.CONFIRMED) {
-            nodes.keyPrefix("confirmed:"); // Beside the members in guarded, no leader would keep its term.
-        }
-        if (takeover == Takeover.CONFIRMED && topology != Topology.SENTINEL) {
-            nodes.addressLag(topology == Topology.ONE_ADDRESS ? RECOMMENDED_LAG : Duration.ZERO);
+        if (takeover == Takeover.ROLL_CALL) {
+            nodes.keyPrefix("roll:"); // Members in guarded would stop the roll call.
         }
         return JedisRedlock.connect(nodes.build(), options.build());
     }
@@ -202,7 +197,7 @@ final class EventCosts {
                 .with("contendedGapSeconds", gapSeconds)
                 .with("lease", lease)
                 .with("leaderGapGuarded", leaderGapSeconds(Takeover.GUARDED))
-                .with("leaderGapConfirmed", leaderGapSeconds(Takeover.CONFIRMED));
+                .with("leaderGapRollCall", leaderGapSeconds(Takeover.ROLL_CALL));
     }
 
     private double leaderGapSeconds(Takeover takeover) throws InterruptedException {
