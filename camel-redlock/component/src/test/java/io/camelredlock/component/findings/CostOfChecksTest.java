@@ -5,25 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.camelredlock.component.RedlockClusterService;
+import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.fixture.DeadNodes;
 import io.camelredlock.component.fixture.Findings;
+import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.internal.findings.RouteFindings;
 import io.camelredlock.component.internal.outage.SourceRoutes;
 import io.camelredlock.component.internal.outline.RouteOutlines;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Route;
 import org.apache.camel.builder.AggregationStrategies;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
+import org.apache.camel.component.jms.JmsComponent;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicyFactory;
 import org.apache.camel.model.ChoiceDefinition;
+import org.apache.camel.model.ProcessorDefinition;
 import org.apache.camel.model.RouteDefinition;
 import org.apache.camel.spi.LifecycleStrategy;
 import org.apache.camel.support.LifecycleStrategySupport;
@@ -115,6 +121,71 @@ final class CostOfChecksTest {
         assertThat(growth(15, 120, false, chain)).isBetween(4.0, 10.0);
     }
 
+    /** Each source reaches every link of the chain, and each link has what a check looks for. */
+    @ParameterizedTest
+    @CsvSource({
+        "master:n:timer:, queue",
+        "master:n:timer:, aggregator",
+        "master:n:timer:, policy",
+        "master:n:timer:, kamelet",
+        "timer:, job",
+        "ftp://SERVER/?move=done&inProgressRepository=#once&fileName=, queue that waits",
+        "jms:queue:, key",
+        "seda:, lock"
+    })
+    void manySourcesBeforeManyLinksCostInProportionToTheRoutes(String source, String kind) throws Exception {
+        IntFunction<LambdaRouteBuilder> chain = size -> r -> {
+            JmsComponent transacted = new JmsBroker().component();
+            transacted.setTransacted(true);
+            transacted.setLazyCreateTransactionManager(false);
+            r.getContext().addComponent("jms", transacted);
+            r.bindToRegistry("once", new RedlockIdempotentRepository("once"));
+            r.routeTemplate("book")
+                    .from("kamelet:source")
+                    .routePolicy(ClusteredRoutePolicy.forNamespace("n"))
+                    .stop();
+            r.onException(IOException.class).to("direct:0");
+            for (int i = 0; i < size; i++) {
+                r.from(source.replace("SERVER", DeadNodes.dead(1)) + i).to("direct:0");
+                addLink(r, r.from("direct:" + i), kind, i).to("direct:" + (i + 1));
+            }
+            r.from("direct:" + size).to("redlock:last");
+        };
+
+        assertThat(growth(15, 120, 0, size -> List.of(chain.apply(size)), false))
+                .isBetween(4.0, 10.0);
+    }
+
+    private static ProcessorDefinition<?> addLink(RouteBuilder r, RouteDefinition link, String kind, int number)
+            throws Exception {
+        return switch (kind) {
+            case "queue" -> link.to("seda:out" + number);
+            case "queue that waits" -> link.to("seda:out" + number + "?waitForTaskToComplete=Always");
+            case "aggregator" ->
+                link.aggregate(r.body(), AggregationStrategies.useLatest()).completionSize(2);
+            case "policy" -> link.routePolicy(ClusteredRoutePolicy.forNamespace("n"));
+            case "kamelet" -> link.to("kamelet:book/link" + number);
+            case "job" -> link.to("redlock:job" + number + "?operation=oncePerTick");
+            case "key" -> link.idempotentConsumer(r.body()).idempotentRepository("once");
+            default -> link.to("redlock:" + number);
+        };
+    }
+
+    /** Each link comes with a source, which is checked with all that it reaches. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChainThatGrowsRouteByRouteCostsInProportionToItsRoutes(boolean growsAtHead) throws Exception {
+        IntFunction<List<LambdaRouteBuilder>> chain = size -> IntStream.range(0, size)
+                .map(i -> growsAtHead ? size - i : i)
+                .<LambdaRouteBuilder>mapToObj(i -> r -> {
+                    r.from("direct:" + i).to("redlock:" + i, "direct:" + (i + 1));
+                    r.from("seda:" + i).to("direct:" + i);
+                })
+                .toList();
+
+        assertThat(growth(15, 120, 1, chain, true)).isBetween(4.0, 10.0);
+    }
+
     /** To check every caller again for each added route would cost the cube. */
     @Test
     @Tag("lengthy")
@@ -129,9 +200,15 @@ final class CostOfChecksTest {
 
     private static double growth(int few, int many, boolean isRunning, IntFunction<LambdaRouteBuilder> routes)
             throws Exception {
-        allocated(routes.apply(2), 2, isRunning); // loads the classes
-        double ratio =
-                (double) allocated(routes.apply(many), many, isRunning) / allocated(routes.apply(few), few, isRunning);
+        return growth(few, many, 1, size -> List.of(routes.apply(size)), isRunning);
+    }
+
+    private static double growth(
+            int few, int many, int findingsOfEach, IntFunction<List<LambdaRouteBuilder>> routes, boolean isRunning)
+            throws Exception {
+        allocated(routes.apply(2), 0, isRunning); // loads the classes
+        double ratio = (double) allocated(routes.apply(many), many * findingsOfEach, isRunning)
+                / allocated(routes.apply(few), few * findingsOfEach, isRunning);
         System.out.println("A workflow of " + many + " allocates " + ratio + " times as much as one of " + few);
         return ratio;
     }
@@ -153,6 +230,10 @@ final class CostOfChecksTest {
     }
 
     private static long allocated(LambdaRouteBuilder routes, int findings, boolean isRunning) throws Exception {
+        return allocated(List.of(routes), findings, isRunning);
+    }
+
+    private static long allocated(List<LambdaRouteBuilder> builders, int findings, boolean isRunning) throws Exception {
         try (CamelContext context = new DefaultCamelContext(false)) {
             context.disableJMX();
             context.setAutoStartup(false);
@@ -172,7 +253,9 @@ final class CostOfChecksTest {
             if (isRunning) {
                 context.start();
             }
-            RouteBuilder.addRoutes(context, routes);
+            for (LambdaRouteBuilder routes : builders) {
+                RouteBuilder.addRoutes(context, routes);
+            }
             context.start();
             assertThat(Findings.of(context))
                     .hasSizeGreaterThanOrEqualTo(findings)

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.findings;
 
 import io.camelredlock.component.internal.camel.EndpointInspector;
-import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
@@ -20,16 +19,10 @@ final class ClusteredSubRouteWarning {
         Route caller = outline.route();
         RouteOutlines outlines = RouteOutlines.of(caller.getCamelContext());
         Risk risk = riskFor(caller);
-        return outline.root().reach(any -> outlines.hasCallsUnderPolicy()).stream()
-                .flatMap(step -> outlines.routeOf(step).stream())
-                .filter(called ->
-                        !called.equals(caller) && isStoppedByPolicy(called) && RouteNamespaces.shareOne(called, caller))
+        return outlines.newlyCalledUnderPolicy(outline, ClusteredSubRouteWarning.class, any -> true)
+                .filter(called -> EndpointInspector.isOf(called.getEndpoint(), "direct"))
                 .map(risk::about)
                 .toList();
-    }
-
-    private static boolean isStoppedByPolicy(Route route) {
-        return RouteNamespaces.stopsByPolicy(route) && EndpointInspector.isOf(route.getEndpoint(), "direct");
     }
 
     private static Risk riskFor(Route caller) {

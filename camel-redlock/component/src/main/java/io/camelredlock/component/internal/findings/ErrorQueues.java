@@ -9,6 +9,7 @@ import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.StepDefinitions;
+import io.camelredlock.component.internal.outline.StepSearch;
 import java.util.List;
 import org.apache.camel.model.OnExceptionDefinition;
 
@@ -25,6 +26,9 @@ final class ErrorQueues {
                     + " The rollback undoes that send, so nothing arrives in the error queue",
             "Give that onException handled(true), or send through a component with a connection factory of its own");
 
+    private static final StepSearch BROKERS =
+            new StepSearch(step -> !step.isDetached(), RouteOutline::brokersOf).passing();
+
     private ErrorQueues() {}
 
     static List<Risk> of(RouteOutline outline) {
@@ -33,9 +37,8 @@ final class ErrorQueues {
                         && (RouteNamespaces.stopsWithLeadership(outline.route()) || outline.takesLeases())
                         && outline.root().children.stream()
                                 .filter(ErrorQueues::leavesFailure)
-                                .flatMap(clause -> clause.reach(step -> !step.isDetached()).stream())
-                                .flatMap(step -> step.targets.stream())
-                                .anyMatch(outline::isOwnBroker);
+                                .flatMap(clause -> BROKERS.firstOfEach(clause).stream())
+                                .anyMatch(outline::sendsToOwnBroker);
         return isUndone ? List.of(ROLLED_BACK) : List.of();
     }
 

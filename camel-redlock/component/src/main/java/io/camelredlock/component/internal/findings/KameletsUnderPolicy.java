@@ -42,10 +42,9 @@ final class KameletsUnderPolicy {
             risks.add(ON_FOLLOWERS);
         }
         RouteOutlines outlines = RouteOutlines.of(route.getCamelContext());
-        outline.root().reach(step -> step.is("route") || CALLS.findsFrom(step)).stream()
-                .flatMap(step -> outlines.routeOf(step).stream())
-                .filter(called -> !called.equals(route) && isUnderPolicy(called))
-                .filter(called -> RouteNamespaces.shareOne(called, route))
+        outlines.newlyCalledUnderPolicy(
+                        outline, KameletsUnderPolicy.class, step -> step.is("route") || CALLS.findsFrom(step))
+                .filter(KameletsUnderPolicy::isUnderPolicy)
                 .forEach(called -> risks.add(stopsFirst(called)));
         return risks;
     }
@@ -59,7 +58,7 @@ final class KameletsUnderPolicy {
      * first.
      */
     private static Optional<Route> kameletOf(Route route) {
-        return RouteOutlines.of(route.getCamelContext()).links().sendersTo(route).stream()
+        return RouteOutlines.of(route.getCamelContext()).links().directSendersTo(route).stream()
                 .filter(sender -> !sender.equals(route) && sender.getRouteId().equals(Kamelets.routeIdOf(route)))
                 .findAny();
     }

@@ -49,8 +49,8 @@ final class OpenGroups {
                 DROPS + "Its clustered caller '" + caller.getRouteId()
                         + "' counts the items as done, so a stop loses them",
                 "Move the aggregator into that caller, and set forceCompletionOnStop" + STILL_LOST);
-        return StepSearch.AGGREGATING_ROUTES.allFrom(outline.root()).stream()
-                .flatMap(step -> outlines.routeOf(step).stream())
+        List<Object> question = List.of(OpenGroups.class, completesBatch(caller));
+        return outlines.newlyCalledBy(outline, question, StepSearch.AGGREGATORS::findsFrom)
                 .filter(called -> !RouteNamespaces.stopsWithLeadership(called))
                 .filter(called -> outlines.find(called)
                         .filter(steps -> dropsGroups(steps, caller))
@@ -78,8 +78,11 @@ final class OpenGroups {
                 && HiddenRouteOptions.lacksForcedCompletion(route, aggregator)
                 && !endsWithSplit(aggregator)
                 && !(mayEndWithItem(aggregator) && (!route.equals(source) || isInSplit(outline, step)))
-                && !(aggregator.isCompletionFromBatchConsumer()
-                        && source.getShutdownRunningTask() == ShutdownRunningTask.CompleteAllTasks);
+                && !(aggregator.isCompletionFromBatchConsumer() && completesBatch(source));
+    }
+
+    private static boolean completesBatch(Route source) {
+        return source.getShutdownRunningTask() == ShutdownRunningTask.CompleteAllTasks;
     }
 
     /**

@@ -66,9 +66,9 @@ final class SharedGroups {
     /** Checks the clustered route, and the unclustered ones that it calls. A clustered one has its own finding. */
     static List<Risk> of(RouteOutline outline) {
         RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
-        return StepSearch.AGGREGATING_ROUTES.allFrom(outline.root()).stream()
-                .flatMap(step -> outlines.routeOf(step).stream())
-                .filter(route -> route.equals(outline.route()) || !RouteNamespaces.stopsWithLeadership(route))
+        Stream<Route> called = outlines.newlyCalledBy(outline, SharedGroups.class, StepSearch.AGGREGATORS::findsFrom)
+                .filter(route -> !RouteNamespaces.stopsWithLeadership(route));
+        return Stream.concat(Stream.of(outline.route()), called)
                 .flatMap(route -> outlines.find(route).flatMap(SharedGroups::ofOwnSteps).stream())
                 .toList();
     }

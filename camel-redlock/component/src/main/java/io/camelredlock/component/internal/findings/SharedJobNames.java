@@ -12,6 +12,8 @@ import io.camelredlock.component.internal.outline.StepSearch;
 import io.camelredlock.component.internal.outline.StepUris;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.camel.Route;
 import org.apache.camel.processor.SetHeaderProcessor;
@@ -26,17 +28,24 @@ final class SharedJobNames {
             StepSearch.beforeDeadLetters(step -> step.processor instanceof SetHeaderProcessor set
                     && RedlockConstants.OVERRIDE_RESOURCE.equals(set.getHeaderName()));
 
+    /** Most schedulers reach no such route, and so need no walk of their own. */
+    private static final StepSearch ROUTES_WITH_NAMESAKE = StepSearch.beforeDeadLetters(
+                    step -> step.is("route") && hasNamesake(step))
+            .passing();
+
     private SharedJobNames() {}
 
     static List<Risk> of(RouteOutline outline) {
-        if (!schedulesFixedNames(outline)) {
+        if (!schedulesFixedNames(outline)
+                || !StepSearch.TICKS.findsFrom(outline.root())
+                || !ROUTES_WITH_NAMESAKE.findsFrom(outline.root())) {
             return List.of();
         }
         RouteOutlines outlines = RouteOutlines.of(outline.route().getCamelContext());
         List<OutlineStep> reached = outline.root().reach(StepSearch.TICKS::findsFrom);
-        List<Route> own = reached.stream()
+        Set<Route> own = reached.stream()
                 .flatMap(step -> outlines.routeOf(step).stream())
-                .toList();
+                .collect(Collectors.toSet());
         return reached.stream()
                 .flatMap(StepUris::jobsOf)
                 .distinct()
@@ -44,11 +53,21 @@ final class SharedJobNames {
                 .toList();
     }
 
+    /** Whether another route has a step of one of this route's jobs. */
+    private static boolean hasNamesake(OutlineStep route) {
+        RouteOutlines outlines = RouteOutlines.of(route.context());
+        Route own = outlines.routeOf(route).orElse(null);
+        return route.nested()
+                .flatMap(StepUris::jobsOf)
+                .flatMap(job -> outlines.links().routesWith(job).stream())
+                .anyMatch(other -> !other.equals(own));
+    }
+
     /**
      * Finds another scheduler that reaches a step of the same job. A step in one of this scheduler's {@code own} routes
      * does not count: it is the same work, whoever else calls it.
      */
-    private static Optional<Route> rivalFor(StepUris.Job job, List<Route> own, RouteOutlines outlines) {
+    private static Optional<Route> rivalFor(StepUris.Job job, Set<Route> own, RouteOutlines outlines) {
         return outlines.links().routesWith(job).stream()
                 .filter(other -> !own.contains(other))
                 .flatMap(other -> Stream.concat(Stream.of(other), outlines.links().sendersTo(other).stream()))

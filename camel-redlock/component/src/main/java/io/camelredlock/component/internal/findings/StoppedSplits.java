@@ -67,7 +67,7 @@ final class StoppedSplits {
     }
 
     private static Stream<OutlineStep> splitsIn(OutlineStep route) {
-        return route.reach(step -> step.equals(route) || (!step.is("route") && hasHandlersOfRoute(step))).stream()
+        return route.reachInRoute(StoppedSplits::hasHandlersOfRoute).stream()
                 .filter(step -> step.processor instanceof Splitter split && split.isStopOnException())
                 .filter(UNGUARDED_WORK::findsFrom);
     }

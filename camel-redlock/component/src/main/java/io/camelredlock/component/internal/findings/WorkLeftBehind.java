@@ -6,6 +6,7 @@ import io.camelredlock.component.internal.camel.RouteNamespaces;
 import io.camelredlock.component.internal.outline.FindingId;
 import io.camelredlock.component.internal.outline.OutlineStep;
 import io.camelredlock.component.internal.outline.Risk;
+import io.camelredlock.component.internal.outline.RouteLinks;
 import io.camelredlock.component.internal.outline.RouteOutline;
 import io.camelredlock.component.internal.outline.RouteOutlines;
 import io.camelredlock.component.internal.outline.StepSearch;
@@ -13,6 +14,9 @@ import io.camelredlock.component.internal.outline.StepUris;
 import io.camelredlock.component.internal.outline.UnawaitedWork;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.camel.Endpoint;
 import org.apache.camel.ExchangePattern;
 import org.apache.camel.Route;
@@ -25,6 +29,9 @@ import org.apache.camel.spi.ShutdownAware;
 /**
  * Finds the work of a clustered route for which a change of leader does not wait: that in a queue, and in a parallel
  * completion. Such work may fail half done, or run beside that of the next leader.
+ *
+ * <p>It names each queue of the route's own steps. Of the sends behind a call it names one of each kind, because
+ * hundreds of callers would otherwise each list hundreds of queues.
  */
 final class WorkLeftBehind {
 
@@ -45,7 +52,17 @@ final class WorkLeftBehind {
             || step.targets.stream().anyMatch(target -> StepUris.isQueue(step.context(), target)));
 
     private static final StepSearch SENDS_OF_ITEM =
-            new StepSearch(WorkLeftBehind::carriesItem, SENDS.labels()).passing();
+            new StepSearch(WorkLeftBehind::carriesItem, WorkLeftBehind::kindsOf).passing();
+
+    /** Sends of one kind put the same callers at risk. */
+    private record KindOfSend(boolean waitsForReply, boolean waitsAnyway, Set<KindOfReader> readers) {}
+
+    private record KindOfReader(List<String> namespaces, boolean stopsByPolicy) {
+        static KindOfReader of(Route reader) {
+            return new KindOfReader(
+                    RouteNamespaces.namespacesOf(reader).toList(), RouteNamespaces.stopsByPolicy(reader));
+        }
+    }
 
     private WorkLeftBehind() {}
 
@@ -59,19 +76,45 @@ final class WorkLeftBehind {
         }
         Route route = outline.route();
         boolean expectsReply = route.getEndpoint().getExchangePattern() == ExchangePattern.InOut;
-        List<OutlineStep> sends = SENDS.findsFrom(outline.root()) ? SENDS_OF_ITEM.allFrom(outline.root()) : List.of();
-        for (OutlineStep step : sends) {
-            if (step.definition instanceof SetExchangePatternDefinition set) {
-                expectsReply = "InOut".equals(set.getPattern());
-            }
-            for (OutlineStep.Target target : step.targets) {
-                if (StepUris.isQueue(route.getCamelContext(), target)
-                        && !target.uri().startsWith("stub:")) {
-                    risks.addAll(ofSend(route, target, waits(step, target, expectsReply)));
+        for (OutlineStep own : outline.root().reachInRoute(step -> carriesItem(step) && SENDS.findsFrom(step))) {
+            List<OutlineStep> steps = Stream.concat(
+                            Stream.of(own),
+                            own.called().stream().flatMap(called -> SENDS_OF_ITEM.firstOfEach(called).stream()))
+                    .toList();
+            // We know only the first of the called steps that set a pattern, so the one without a reply counts for all.
+            boolean mayDropReply = steps.stream().anyMatch(step -> step.is("setExchangePattern") && !setsInOut(step));
+            for (OutlineStep step : steps) {
+                expectsReply = !mayDropReply && (expectsReply || setsInOut(step));
+                for (OutlineStep.Target queue : queuesOf(step)) {
+                    risks.addAll(ofSend(route, queue, waits(step, queue, expectsReply)));
                 }
             }
         }
         return risks;
+    }
+
+    private static boolean setsInOut(OutlineStep step) {
+        return step.definition instanceof SetExchangePatternDefinition set && "InOut".equals(set.getPattern());
+    }
+
+    private static List<OutlineStep.Target> queuesOf(OutlineStep step) {
+        return step.targets.stream()
+                .filter(target -> StepUris.isQueue(step.context(), target)
+                        && !target.uri().startsWith("stub:"))
+                .toList();
+    }
+
+    private static List<?> kindsOf(OutlineStep step) {
+        if (step.is("setExchangePattern")) {
+            return List.of(setsInOut(step));
+        }
+        RouteLinks links = RouteOutlines.of(step.context()).links();
+        return queuesOf(step).stream()
+                .map(queue -> new KindOfSend(
+                        waits(step, queue, true),
+                        waits(step, queue, false),
+                        links.readersOf(queue).stream().map(KindOfReader::of).collect(Collectors.toSet())))
+                .toList();
     }
 
     /**

@@ -4,12 +4,12 @@ package io.camelredlock.component.internal.outline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.fixture.WithoutRedis;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.camel.Route;
 import org.apache.camel.builder.RouteBuilder;
@@ -58,20 +58,43 @@ final class SharedAnswersTest extends WithoutRedis {
 
     private void assertAgreesWithWalk(StepSearch search) {
         for (OutlineStep root : roots()) {
-            Set<Object> seen = new HashSet<>();
-            List<OutlineStep> firsts = new ArrayList<>();
-            for (OutlineStep step : root.reach(search.accepted())) {
-                if (seen.addAll(search.labels().apply(step))) {
-                    firsts.add(step);
-                }
-            }
-            assertThat(search.firstOfEach(root)).isEqualTo(firsts);
-            assertThat(search.allFrom(root))
-                    .isEqualTo(root.reach(search.accepted()).stream()
-                            .filter(step -> !search.labels().apply(step).isEmpty())
-                            .toList());
+            List<OutlineStep> reached = root.reach(search.accepted());
+            List<OutlineStep> firsts = search.firstOfEach(root);
+            assertThat(firsts)
+                    .isSubsetOf(reached)
+                    .hasSizeLessThanOrEqualTo(labelsOf(reached, search).size());
+            assertThat(labelsOf(firsts, search)).isEqualTo(labelsOf(reached, search));
             assertThat(search.findsFrom(root)).isEqualTo(!firsts.isEmpty());
         }
+    }
+
+    private static Set<Object> labelsOf(List<OutlineStep> steps, StepSearch search) {
+        return steps.stream()
+                .flatMap(step -> search.labels().apply(step).stream())
+                .collect(Collectors.toSet());
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void theSharedWalksMeetEachRouteThatAnotherOneCalls(int seed) throws Exception {
+        RouteOutlines outlines = RouteOutlines.of(context);
+        add(new Random(seed), 0, ROUTES);
+        Set<Route> called = new HashSet<>();
+        Set<Route> met = new HashSet<>();
+
+        for (Route caller : context.getRoutes()) {
+            RouteOutline outline = outlines.find(caller).orElseThrow();
+            outline.root().reach(any -> true).stream()
+                    .flatMap(step -> outlines.routeOf(step).stream())
+                    .filter(other -> !other.equals(caller))
+                    .forEach(called::add);
+            List<Route> share =
+                    outlines.newlyCalledBy(outline, "calls", any -> true).toList();
+            assertThat(outlines.newlyCalledBy(outline, "calls", any -> true)).isEqualTo(share);
+            met.addAll(share);
+        }
+
+        assertThat(met).isNotEmpty().isEqualTo(called);
     }
 
     private List<OutlineStep> roots() {
