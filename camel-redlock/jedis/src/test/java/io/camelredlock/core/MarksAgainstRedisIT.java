@@ -34,7 +34,8 @@ import redis.clients.jedis.Jedis;
 
 /**
  * The model server and a real one give the same answers to random commands on marks. Time passes in whole hours, by
- * ageing the stored keys, and every limit lies between two hours, so the real clock decides nothing.
+ * ageing the stored keys, and every limit lies between two hours, so the real clock decides nothing. The policy
+ * changes now and then, so marks with and without an expiry meet.
  */
 @Tag("servers")
 class MarksAgainstRedisIT {
@@ -43,13 +44,18 @@ class MarksAgainstRedisIT {
     static final RedisNodesExtension REDIS = RedisNodesExtension.of(1);
 
     private static final int STEPS = Integer.getInteger("model.steps", 1_000);
+    private static final int STEPS_PER_SWEEP = 10;
+    private static final int STEPS_PER_POLICY = 2 * STEPS_PER_SWEEP;
     private static final long SEED = Long.getLong("model.seed", 1);
     private static final Duration HOUR = Duration.ofHours(1);
     private static final Duration LONGEST = Duration.ofMinutes(90);
     private static final long[] NUMBERS = {0, 9, 10, Long.MAX_VALUE - 1, Long.MAX_VALUE};
 
-    /** Moves expiries, counters, and the counters inside marks back by the given time. */
+    /** Moves ends, expiries, counters, and the counters inside marks back by the given time. */
     private static final String AGE = """
+            for _, key in ipairs(redis.call('ZRANGE', 'redlock-node:mark-ends', 0, -1)) do
+              redis.call('ZINCRBY', 'redlock-node:mark-ends', -ARGV[1], key)
+            end
             for _, key in ipairs(redis.call('KEYS', 'redlock-done:*')) do
               local left = redis.call('PTTL', key)
               local value = string.gsub(redis.call('GET', key), '^[1-9]%d*', function(time)
@@ -74,15 +80,21 @@ class MarksAgainstRedisIT {
             found and isHigher(found, number) and found or number | number
             "#number > #other or #number == #other and number > other" | number > other
             "#number == #other and number > other"   | number + 0 > other + 0
-            writtenUnder == counter and              | ""
+            if writtenUnder == counter then          | if writtenUnder then
             value == FORGOTTEN or math.abs           | math.abs
             or math.abs(now - counter) < longestTtl  | ""
             math.abs(now - counter) < longestTtl     | counter ~= '0'
             action == 'WRITE' or not wasJustDeleted  | not wasJustDeleted
-            call('PEXPIRE', markKey, retention)      | ""
+            life > left or isSwept                   | isSwept
+            or isSwept and hasExpiry                 | ""
+            if isSwept and tonumber                  | if tonumber
+            life), markKey))                         | retention), markKey))
+            call('SET', markKey, value)              | ""
+            or now) - now, false                     | or now) * 0, false
+            elseif left == -1 then                   | elseif false then
             math.max(1, now - counter)               | 1
-            < retention / 2                          | < retention + 0
-            found and call('PTTL', markKey) or 0     | 0
+            < retention / 2                          | < retention
+            math.max(retention, left)                | retention
             == (redis.pcall('GET', markCounterKey) or '0') | ""
             ' marked %.0f', left                     | ' marked %.0f', 2 * left
             """)
@@ -101,6 +113,7 @@ class MarksAgainstRedisIT {
     /** Returns how many commands found a mark. */
     private int compare(RedisNode redis, Function<Verb, Scripts.Script> lua) {
         redis.flush();
+        redis.command("CONFIG", "SET", "maxmemory", "100mb");
         model.longest(LONGEST);
         NodeSettings settings = new NodeSettings(
                 JedisOptions.builder().nodes(redis.address()).build(),
@@ -111,6 +124,14 @@ class MarksAgainstRedisIT {
         try (PassiveSession session = new PassiveSession(settings, lua);
                 Jedis control = redis.jedis()) {
             for (int step = 0; step < STEPS; step++) {
+                if (step % STEPS_PER_POLICY == 0) {
+                    String policy = step / STEPS_PER_POLICY % 2 == 0 ? "noeviction" : "volatile-lru";
+                    control.configSet("maxmemory-policy", policy);
+                    model.stats().policy(policy);
+                }
+                if (step % STEPS_PER_SWEEP == 0) {
+                    session.sweep();
+                }
                 found += batch(session, "seed " + SEED + " step " + step);
                 grant(session, "seed " + SEED + " step " + step);
                 if (random.nextInt(3) == 0) {

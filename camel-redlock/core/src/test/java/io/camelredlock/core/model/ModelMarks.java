@@ -17,9 +17,9 @@ final class ModelMarks {
 
     private static final long FORGOTTEN = -1;
 
-    private record Mark(long counter, long number, long endMillis) {}
+    private record Mark(long counter, long number, long endMillis, boolean hasExpiry) {}
 
-    private static final Mark NONE = new Mark(0, 0, Long.MIN_VALUE);
+    private static final Mark NONE = new Mark(0, 0, Long.MIN_VALUE, true);
 
     private final Map<Resource, Mark> marks = new HashMap<>();
     private final Map<String, Long> counters = new HashMap<>();
@@ -31,18 +31,19 @@ final class ModelMarks {
         return copy;
     }
 
-    Answer run(Command command, long now, long longest) {
+    /** With {@code isSwept}, a mark gets no expiry. It still counts only until its end, so the model needs no sweep. */
+    Answer run(Command command, long now, long longest, boolean isSwept) {
         Resource key = command.resources().get(0);
         OptionalLong before = number(key, now);
         switch (MarkAction.of(command)) {
-            case READ -> before.ifPresent(number -> renew(command, number, now));
-            case WRITE -> raise(command, command.fences().get(1), now);
+            case READ -> before.ifPresent(number -> renew(command, number, now, isSwept));
+            case WRITE -> raise(command, command.fences().get(1), now, isSwept);
             case COPY -> {
                 if (!wasJustDeleted(key, now, longest)) {
-                    raise(command, command.fences().get(1), now);
+                    raise(command, command.fences().get(1), now, isSwept);
                 }
             }
-            case FORGET -> marks.put(key, new Mark(FORGOTTEN, 0, now + longest));
+            case FORGET -> marks.put(key, new Mark(FORGOTTEN, 0, now + longest, true));
             case CLEAR -> counters.put(key.name(), Math.max(now, counter(key) + 1));
         }
         List<Long> found = before.stream().boxed().toList();
@@ -53,13 +54,13 @@ final class ModelMarks {
         return new Answer(Outcome.OK, found, new Answer.Present("", sinceClear), "", Evidence.NONE, List.of());
     }
 
-    /** The grant of a key of work shows its mark. */
+    /** The grant of a key of work shows its mark, if that has an expiry. */
     Answer granted(List<Resource> resources, List<Long> fences, long now) {
         if (resources.size() > 1 || resources.get(0).space() != Resource.Space.ONCE) {
             return Answer.granted(fences);
         }
         Resource key = new Resource(Resource.Space.MARK, resources.get(0).name());
-        return number(key, now).isPresent()
+        return number(key, now).isPresent() && stored(key, now).hasExpiry()
                 ? Answer.grantedMarked(fences, millisLeft(key, now))
                 : Answer.granted(fences);
     }
@@ -80,16 +81,21 @@ final class ModelMarks {
         return number(key, now).isPresent() ? stored(key, now).endMillis() - now : 0;
     }
 
-    private void renew(Command command, long number, long now) {
-        if (2 * millisLeft(command.resources().get(0), now) < command.ttlMillis()) {
-            raise(command, number, now);
+    private void renew(Command command, long number, long now, boolean isSwept) {
+        Resource key = command.resources().get(0);
+        if (2 * millisLeft(key, now) < command.ttlMillis()) {
+            raise(command, number, now, isSwept);
+        } else if (isSwept) {
+            marks.put(key, new Mark(counter(key), number, stored(key, now).endMillis(), false));
         }
     }
 
-    private void raise(Command command, long number, long now) {
+    private void raise(Command command, long number, long now, boolean isSwept) {
         Resource key = command.resources().get(0);
         long highest = Math.max(number, number(key, now).orElse(0));
-        marks.put(key, new Mark(counter(key), highest, now + Math.max(command.ttlMillis(), millisLeft(key, now))));
+        marks.put(
+                key,
+                new Mark(counter(key), highest, now + Math.max(command.ttlMillis(), millisLeft(key, now)), !isSwept));
     }
 
     private boolean wasJustDeleted(Resource key, long now, long longest) {

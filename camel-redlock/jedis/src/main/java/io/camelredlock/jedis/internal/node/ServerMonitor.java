@@ -8,6 +8,7 @@ import io.camelredlock.jedis.internal.connection.ConnectionFailureText;
 import io.camelredlock.jedis.internal.connection.NodeConnection;
 import io.camelredlock.jedis.internal.connection.NodeInfo;
 import io.camelredlock.jedis.internal.data.DataLossCheck;
+import io.camelredlock.jedis.internal.data.MarkSweeper;
 import io.camelredlock.jedis.internal.topology.MasterLocator.Binding;
 import java.util.Optional;
 
@@ -24,6 +25,7 @@ final class ServerMonitor {
     private final ReplyTimer timer;
     private final BatchSize batchSize;
     private final DataLossCheck data;
+    private final MarkSweeper sweeper;
     private final Pipeline pipeline;
     private String runId = "";
     private boolean isVoting;
@@ -39,6 +41,7 @@ final class ServerMonitor {
         this.timer = timer;
         this.batchSize = batchSize;
         this.data = new DataLossCheck(parts.settings());
+        this.sweeper = new MarkSweeper(parts.settings(), parts.scripts());
         this.pipeline = new Pipeline(connection, parts.scripts(), data, parts.callbacks());
         this.authenticatedNanos = parts.now();
         data.follow(binding);
@@ -75,7 +78,9 @@ final class ServerMonitor {
     }
 
     boolean isDue() {
-        return isSuspect || (isVoting && data.hasOtherData()) || untilCheckNanos() <= 0;
+        return isSuspect
+                || (isVoting && (data.hasOtherData() || sweeper.isDue(timer.lastReplyNanos())))
+                || untilCheckNanos() <= 0;
     }
 
     /**
@@ -139,7 +144,9 @@ final class ServerMonitor {
         NodeInfo found = data.check(connection);
         Evidence seen = data.lastCheck();
         parts.callbacks().observed(seen);
-        parts.health().evictions().observe(seen, data.onlyAssumesEviction());
+        parts.health()
+                .evictions()
+                .observe(seen, data.onlyAssumesEviction(), parts.scripts().sweepsMarks());
         if (seen.clock().nodeMillis() > 0) {
             batchSize.answered(1, seen.clock().tookNanos()); // One command takes hardly longer than the round trip.
         }
@@ -157,6 +164,9 @@ final class ServerMonitor {
             parts.queue().become(NodeState.ineligible(found.refusal()));
             parts.health().logFailure(found.refusal());
             return;
+        }
+        if (sweeper.isDue(checkedNanos)) { // The first sweep precedes the first mark, which depends on the policy.
+            sweeper.sweep(connection, checkedNanos);
         }
         if (!parts.queue().state().isVoting()) {
             parts.handshake().loadScripts(connection);

@@ -116,6 +116,11 @@ public final class KeyNames {
         return node + "ledger";
     }
 
+    /** The key of the sorted set with the end of each mark that has no expiry (S-W11). */
+    String markEnds() {
+        return node + "mark-ends";
+    }
+
     /** The key of the settings that clients report to each other. */
     String clients() {
         return node + "clients";

@@ -8,13 +8,14 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Builds the calls of the scripts that maintain the node's own keys, by which members notice that a server has lost
- * data, or that their settings differ. No command of the engine triggers them. Immutable.
+ * Builds the calls of the scripts that sweep marks, and that maintain the node's own keys, by which members notice that
+ * a server has lost data, or that their settings differ. No command of the engine triggers them. Immutable.
  */
 public final class MaintenanceCalls {
 
     private static final Scripts.Script UNUSED = Scripts.load("unused");
     private static final Scripts.Script IDLE = Scripts.load("idle");
+    private static final Scripts.Script SWEEP = Scripts.load("sweep");
 
     private final KeyNames keys;
 
@@ -84,6 +85,11 @@ public final class MaintenanceCalls {
         CommandArguments arguments = call(Scripts.NOTE, keys.clients()).add(Long.toString(keptMillis));
         settings.forEach(arguments::add);
         return arguments;
+    }
+
+    /** Deletes at most this many marks that have no expiry and have ended. */
+    public CommandArguments sweepMarks(long most) {
+        return call(SWEEP, keys.markEnds()).add(Long.toString(most));
     }
 
     private static CommandArguments call(Scripts.Script script, String... names) {

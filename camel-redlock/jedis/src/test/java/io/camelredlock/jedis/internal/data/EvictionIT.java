@@ -124,7 +124,7 @@ final class EvictionIT {
     }
 
     @Test
-    void logAndHealthWarnWhileLocksWaitAndWhenMarksAreInUse() {
+    void logAndHealthWarnWhileLocksWaitAndWhenMarksAreInDanger() {
         try (CapturedLog log = new CapturedLog()) {
             Redlock engine = engines.connected(nodes, TTL);
             Callable<String> remark = () -> engine.nodes().get(0).remark();
@@ -134,6 +134,9 @@ final class EvictionIT {
 
             engine.marks("orders", Duration.ofHours(1)).write("1", 0);
             redis.command("HSET", "redlock-node:ledger", "since", "1");
+
+            Engines.await().until(remark, String::isEmpty);
+            redis.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
 
             Engines.await().until(remark, text -> text.contains("ticks") && !text.contains("wait"));
             assertThat(log.lines())
