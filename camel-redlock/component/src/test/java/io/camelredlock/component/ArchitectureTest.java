@@ -20,7 +20,9 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.HouseRules;
+import io.camelredlock.core.Lease;
 import java.util.List;
 import org.apache.camel.Navigate;
 import org.apache.camel.Route;
@@ -105,6 +107,23 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule THAT_RULE_RECOGNISES_A_WALK =
             classes().that().haveSimpleName("RouteReader").should().accessTargetWhere(WALKS_A_ROUTE);
+
+    private static final DescribedPredicate<JavaAccess<?>> ENDS_A_DOUBT = DescribedPredicate.describe(
+            "it is a getter or listener for users, which ends a doubt; LeaseWatch has the same answers",
+            access -> (access.getTargetOwner().isAssignableTo(Lease.class)
+                            || access.getTargetOwner().isAssignableTo(AbortSignal.class))
+                    && access.getName().matches("isValid|loss|remaining|addListener|isAborted|cause|onAbort"));
+
+    @ArchTest
+    static final ArchRule ROUTES_LEAVE_A_DOUBT_ALONE = noClasses()
+            .that()
+            .resideInAPackage("io.camelredlock.component..")
+            .should()
+            .accessTargetWhere(ENDS_A_DOUBT);
+
+    @ArchTest
+    static final ArchRule THAT_RULE_RECOGNISES_A_GETTER =
+            classes().that().haveSimpleName("ForeignLeaseWatch").should().accessTargetWhere(ENDS_A_DOUBT);
 
     /** Camel generates the configurers, and each names the class whose options it sets. */
     @ArchTest

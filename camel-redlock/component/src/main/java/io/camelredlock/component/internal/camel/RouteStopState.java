@@ -10,6 +10,7 @@ import org.apache.camel.Route;
 import org.apache.camel.Service;
 import org.apache.camel.StatefulService;
 import org.apache.camel.spi.ShutdownPrepared;
+import org.apache.camel.spi.ShutdownStrategy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +91,18 @@ public enum RouteStopState {
         return Optional.ofNullable(serviceOf(route, Listener.class))
                 .map(Listener::waitOfCamel)
                 .map(Moment::elapsed);
+    }
+
+    /** Whether a stop or a suspension of the route waits no longer for its exchanges. */
+    public static boolean hasTimedOut(Route route) {
+        Listener listener = serviceOf(route, Listener.class);
+        ShutdownStrategy shutdown = route.getCamelContext().getShutdownStrategy();
+        long timeoutNanos = shutdown.getTimeUnit().toNanos(shutdown.getTimeout());
+        return rejectsSteps(route)
+                || (listener != null && listener.isForced())
+                || timeInStop(route)
+                        .filter(time -> time.toNanos() >= timeoutNanos)
+                        .isPresent();
     }
 
     /** Whether Camel or a route policy stops the consumer or has stopped it. */
@@ -188,6 +201,10 @@ public enum RouteStopState {
                 sinceSuspension = Moment.now(route);
             }
             return sinceSuspension;
+        }
+
+        boolean isForced() {
+            return untilResumed == STOPPING && !consumes(route);
         }
 
         RouteStopState state() {

@@ -162,6 +162,7 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
         return exchange -> {
             if (lease != null) {
                 Hold lock = locks.register(lease, LockPurpose.lock(lease), settings);
+                locks.prolongDoubtFor(exchange, lock);
                 ComponentLocks.give(lock, call.resources(), exchange);
                 ExchangeWork.of(exchange).noteHandedOver(List.of());
                 return;

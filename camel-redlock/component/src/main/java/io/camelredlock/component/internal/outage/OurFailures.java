@@ -33,6 +33,11 @@ public final class OurFailures {
         busy.addSuppressed(new DefaultTimeout());
     }
 
+    /** Whether the exception is one of our failures, or has one among its causes. */
+    public static boolean include(@Nullable Throwable failure) {
+        return in(failure) != null;
+    }
+
     /** Returns our failure, if the exception is one or has one among its causes. */
     static @Nullable Exception in(@Nullable Throwable failure) {
         if (failure == null) {

@@ -5,6 +5,7 @@ import io.camelredlock.component.internal.engine.CamelEngine;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.Once;
+import io.camelredlock.core.spi.LeaseWatch;
 import java.io.File;
 import java.time.Duration;
 import java.util.List;
@@ -222,10 +223,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
             if (key.isPresent()) {
                 finalClaim = repository.once().tryBegin(key.get()).orElse(null);
                 markedKey = finalClaim == null ? key() : key.get();
-                Optional.ofNullable(finalClaim).map(Once.Claim::lease).ifPresent(later -> {
-                    repository.engine().redlock().threadLocks().keepOthersOut(later);
-                    watchWork(later);
-                });
+                Optional.ofNullable(finalClaim).map(Once.Claim::lease).ifPresent(this::watchWork);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
@@ -248,7 +246,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
     /** Whether the route rolled the work back without an exception, or the loss of the lease has cut it short. */
     private boolean isUnfinished(Exchange exchange) {
         boolean failed = exchange.isFailed() || ExchangeHelper.isFailureHandled(exchange);
-        return failed ? !isHeld() : exchange.isRollbackOnly() || isCutShort();
+        return failed ? !LeaseWatch.of(claim().lease()).isValid() : exchange.isRollbackOnly() || isCutShort();
     }
 
     @Override

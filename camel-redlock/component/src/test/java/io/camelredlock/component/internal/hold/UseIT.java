@@ -48,6 +48,9 @@ final class UseIT extends OneLockContext {
                     throw new AssertionError("nothing here needs a timer");
                 },
                 locks.component().redlock(),
-                () -> {});
+                () -> {},
+                new Doubt(lease, (_, _, _, _) -> {
+                    throw new AssertionError("nothing here pauses");
+                }));
     }
 }
