@@ -20,6 +20,7 @@ final class CommandLog {
     private final Map<Resource, Key> keys = new HashMap<>();
     private List<Token> minted = List.of();
     private long heals;
+    private long reclaims;
     private long waits;
 
     /**
@@ -50,6 +51,9 @@ final class CommandLog {
         if (agreed && command.verb() == Verb.HEAL) {
             heals++;
         }
+        if (agreed && command.verb() == Verb.RECLAIM) {
+            reclaims++;
+        }
         if (agreed && command.verb() == Verb.MINT && !minted.equals(command.tokens())) {
             waits++;
             minted = command.tokens();
@@ -71,6 +75,10 @@ final class CommandLog {
 
     long heals() {
         return heals;
+    }
+
+    long reclaims() {
+        return reclaims;
     }
 
     long waits() {

@@ -2,17 +2,17 @@
 package io.camelredlock.core.model;
 
 import io.camelredlock.core.spi.Confirmation;
-import java.time.Duration;
 import java.util.Optional;
 
-/**
- * The part of a client that knows the takeover modes of the others, and confirms its server if they call for that
- * (S-Y).
- */
+/** The part of a client that knows the takeover modes of the others, and confirms its server (S-P4, S-P6). */
 public interface Confirming {
 
-    /** Exchanges the notes on takeover modes if that is due. A new connection does so before its first command. */
-    void beforeSending(int connection);
+    /** For a client among members that all obey the roll call. */
+    Confirming UNOPPOSED = (checkedNanos, shown, _) ->
+            Optional.of(new Confirmation(checkedNanos, shown.lag(), shown.replicas(), shown.suspectLag(), ""));
 
-    Optional<Confirmation> confirm(long checkedNanos, Duration lag, long sentNanos);
+    /** Exchanges the notes on takeover modes if that is due. A new connection does so before its first command. */
+    default void beforeSending(int connection) {}
+
+    Optional<Confirmation> confirm(long checkedNanos, Replication shown, long sentNanos);
 }

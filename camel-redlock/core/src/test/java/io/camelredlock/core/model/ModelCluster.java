@@ -76,7 +76,14 @@ public final class ModelCluster {
         List<ModelNode> links = new ArrayList<>();
         servers.forEach(server -> links.add(new ModelNode(time, clock, server)));
         RedlockOptions built = options.memberId(id).takeover(takeover).build();
-        links.forEach(link -> link.checkEvery(built.maxTtl().dividedBy(4)));
+        for (ModelNode link : links) {
+            link.sendAs(takeover);
+            link.checkEvery(built.maxTtl().dividedBy(4));
+            if (takeover.hasRollCall()) {
+                link.confirmBy(Confirming.UNOPPOSED);
+                link.checkNewData();
+            }
+        }
         Environment environment = new Environment(clock, clock, Runnable::run, random, () -> {}, metrics);
         return new Member(links, new Redlock(links, built, environment));
     }

@@ -60,6 +60,7 @@ public final class ModelGroup {
     private final List<ModelServer> servers;
     private ModelServer standby;
     private long unnoticedNanos;
+    private int spareReplicas;
 
     public ModelGroup(VirtualTime time, Kind kind, ModelServer first) {
         this.time = time;
@@ -130,11 +131,24 @@ public final class ModelGroup {
         return withoutReplica.contains(server);
     }
 
-    /** Whether the server has lost its replica, has noticed that, and has not regained it (S-Y5). */
-    public boolean missesReplica(ModelServer server) {
-        return hasLostReplicas(server)
-                && !standby.isReplica()
-                && time.nanos() - master().sinceNanos() >= (server.equals(standby) ? unnoticedNanos : 0);
+    /** How many replicas the server shows as online; -1 if it shows that it has lost all. */
+    public int replicas(ModelServer server) {
+        if (!kind.failsOver()) {
+            return 0;
+        }
+        boolean isUnnoticed = server.equals(standby) && time.nanos() - master().sinceNanos() < unnoticedNanos;
+        if (standby.isReplica() || isUnnoticed) {
+            return 1 + spareReplicas;
+        }
+        if (!hasLostReplicas(server)) {
+            return 0;
+        }
+        return spareReplicas == 0 ? -1 : spareReplicas;
+    }
+
+    /** Gives each master a second replica, which is never promoted and stays with a replaced master. */
+    public void addSpareReplica() {
+        spareReplicas = 1;
     }
 
     /** Lets a replaced master notice the loss of its replica only after this time, as in a network partition. */

@@ -2,7 +2,6 @@
 package io.camelredlock.core.model;
 
 import io.camelredlock.core.spi.Mandate;
-import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +29,7 @@ public interface ModelRoute {
         return true;
     }
 
-    /** The start of the latest check that found the present server; empty if the address never moves (S-Y1). */
+    /** The start of the latest check that found the present server; empty if the address never moves (S-P6). */
     default OptionalLong checkedNanos() {
         return OptionalLong.empty();
     }
@@ -38,9 +37,9 @@ public interface ModelRoute {
     /** Brings the next check forward. */
     default void checkSoon() {}
 
-    /** For how long a leader may hold on another server although a check finds this one. */
-    default Duration confirmationLag(ModelServer server) {
-        return Duration.ZERO;
+    /** What the replicas of this server say about another master (S-J6, S-J8). */
+    default Replication replication(ModelServer server) {
+        return Replication.NONE;
     }
 
     /** The server refused a command with this error code. */

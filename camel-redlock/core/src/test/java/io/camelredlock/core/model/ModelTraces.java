@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /**
  * The two keys that show when a member last used a server (S-D4): the note of its settings, and the fingerprint. Both
- * expire. The notes also show the takeover modes (S-Y3).
+ * expire. The notes also show the takeover modes (S-J7).
  */
 public final class ModelTraces {
 

@@ -25,7 +25,7 @@ public interface Routes {
         throw new UnsupportedOperationException("Only the tests of the Jedis module can follow a master");
     }
 
-    /** Makes the link exchange notes on takeover modes, and confirm its server if they call for that. */
+    /** Makes the link exchange notes on takeover modes, and confirm its server for the roll call. */
     default void compareModes(ModelGroup group, ModelNode link, ClientClock clock, RedlockOptions options) {
         throw new UnsupportedOperationException("Only the tests of the Jedis module can compare takeover modes");
     }

@@ -29,7 +29,7 @@ final class Failovers {
     private final List<ModelGroup> groups;
     private final Duration window;
     private final boolean twoCellsShareAShard;
-    private boolean keepsTerms;
+    private final boolean aimsAtLeader;
     private boolean keepsReplica;
     private boolean hasRollCall;
     private long calmUntil;
@@ -42,6 +42,7 @@ final class Failovers {
         this.clients = clients;
         this.kind = kind;
         this.window = window;
+        aimsAtLeader = world.extras().contains(Extra.LEADERS);
         groups = world.servers().stream()
                 .map(server -> new ModelGroup(world.time(), kind, server))
                 .toList();
@@ -49,21 +50,16 @@ final class Failovers {
         twoCellsShareAShard = kind == ModelGroup.Kind.CLUSTER && !world.sparesMajority() && random.nextInt(4) == 0;
     }
 
-    /** {@code confirmed} adds the faults that endanger a leader which keeps its term (S-Y). */
     void begin(Takeover mode) {
-        keepsTerms = mode.hasRollCall();
-        hasRollCall = mode == Takeover.ROLL_CALL;
+        hasRollCall = mode.hasRollCall();
         if (!kind.failsOver()) {
             return;
         }
-        // Only a leader can keep a term, and frequent faults would leave none.
-        int rarity = keepsTerms && random.nextInt(4) > 0 ? 5 : 1;
-        rarity *= hasRollCall ? 4 : 1;
+        // Frequent faults would leave no holder that a roll call could keep.
+        int rarity = hasRollCall && random.nextInt(4) > 0 ? 5 : 1;
+        rarity *= hasRollCall && !aimsAtLeader ? 4 : 1;
         repeat(rarity * (random.nextBoolean() ? 4 : kind.hasWitnesses() ? 12 : 24), this::failOver);
         repeat(1, this::replicate);
-        if (keepsTerms) {
-            beginConfirmed();
-        }
         if (!world.sparesMajority()) {
             repeat(rarity * 2, this::misinformClient);
         }
@@ -74,28 +70,24 @@ final class Failovers {
         } else if (kind == ModelGroup.Kind.CLUSTER) {
             repeat(12, this::migrate);
         } else {
-            repeat(hasRollCall ? 16 : 4, this::swingBack);
+            repeat(hasRollCall && !aimsAtLeader ? 16 : 4, this::swingBack);
         }
     }
 
     /**
-     * If a replaced master keeps a second replica, S-Y5 does not apply and S-Y1 alone protects. The address must not
-     * return then.
+     * Adds the faults that endanger a roll call (S-P). {@code restart} replaces a process by a new one. A replaced
+     * master that keeps a second replica does not show a return of the address, so the address must not return then.
      */
-    private void beginConfirmed() {
-        repeat(hasRollCall ? 40 : 6, this::leaveRivalsBehind);
-        keepsReplica = kind == ModelGroup.Kind.ADDRESS && random.nextBoolean();
-        if (keepsReplica) {
-            groups.forEach(group -> group.noticeLossAfter(Duration.ofDays(1)));
-        }
-    }
-
-    /** Adds the faults that endanger a roll call (S-P). {@code restart} replaces a process by a new one. */
     void beginRollCall(Consumer<SimulatedClient> restart) {
-
         repeat(24, group -> restartAny(restart));
         if (kind.failsOver()) {
-            repeat(2, group -> {
+            repeat(aimsAtLeader ? 6 : 40, this::leaveRivalsBehind);
+            keepsReplica = !kind.hasWitnesses() && random.nextBoolean();
+            if (keepsReplica) {
+                groups.forEach(ModelGroup::addSpareReplica);
+            }
+            groups.forEach(group -> group.noticeLossAfter(Duration.ofNanos(random.nextLong(window.toNanos() / 2))));
+            repeat(aimsAtLeader || world.isAboutWork() ? 8 : 2, group -> {
                 if (clients.stream()
                         .allMatch(client -> client.redlock().rollCallObstacle().isPresent())) {
                     return; // No member could end a roll call now.
@@ -105,6 +97,15 @@ final class Failovers {
                 }
                 within(0.3, () -> maintain(group, restart));
             });
+        }
+    }
+
+    /** Begins a planned fail-over, or replaces a process. */
+    void maintainOrRestart(Consumer<SimulatedClient> restart) {
+        if (kind.failsOver() && random.nextInt(3) > 0) {
+            maintain(groups.get(0), restart);
+        } else {
+            restartAny(restart);
         }
     }
 
@@ -170,7 +171,7 @@ final class Failovers {
     private void leaveRivalsBehind(ModelGroup group) {
         String holder = group.master()
                 .server()
-                .lastHolder(hasRollCall && random.nextBoolean() ? world.lock() : SimulatedCandidate.LEADERSHIP);
+                .lastHolder(!aimsAtLeader && random.nextBoolean() ? world.lock() : SimulatedCandidate.LEADERSHIP);
         Map<Boolean, List<ModelNode>> links = clients.stream()
                 .collect(Collectors.partitioningBy(
                         client -> client.redlock().options().memberId().equals(holder),
@@ -216,8 +217,7 @@ final class Failovers {
                 }
             });
         }
-        if (keepsTerms
-                && !hasRollCall
+        if (aimsAtLeader
                 && kind == ModelGroup.Kind.ADDRESS
                 && !keepsReplica
                 && wasPromotion

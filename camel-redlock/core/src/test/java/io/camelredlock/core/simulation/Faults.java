@@ -67,10 +67,10 @@ final class Faults {
         ttlMillis = options.ttl().toMillis();
         calmNanos = world.extras().contains(Extra.NEW_NAMES) ? stretch * Simulation.LENGTH.toNanos() / 2 : 0;
         // A double fault or an outage needs a holder and a fail-over a leader, and frequent faults would leave none.
-        rarity = world.extras().contains(Extra.DOUBLE_FAULTS) || world.extras().contains(Extra.OUTAGES)
+        rarity = world.extras().contains(Extra.DOUBLE_FAULTS) || world.isAboutWork()
                 ? 8
                 : scope.takeover().hasRollCall() ? 3 : 1;
-        if (scope.takeover() == Takeover.ROLL_CALL) {
+        if (scope.takeover().hasRollCall() && !world.extras().contains(Extra.LEADERS)) {
             rarity *= 1 + random.nextInt(4); // A roll call needs all members.
         }
         plan();
@@ -81,7 +81,7 @@ final class Faults {
 
     /**
      * By how much a schedule and its faults are slowed down for the long ttls of {@code mixedTtl} and {@code
-     * confirmed}.
+     * rollCall}.
      */
     static int stretch(RedlockOptions options) {
         return options.mixedTtl() ? 7 : options.takeover().hasRollCall() ? 4 : 1;
@@ -227,7 +227,7 @@ final class Faults {
     }
 
     private Resource target() {
-        boolean hitsLeader = scope.takeover() == Takeover.ROLL_CALL
+        boolean hitsLeader = world.extras().contains(Extra.LEADERS)
                 || (scope.takeover() == Takeover.ROLL_CALL && random.nextInt(4) == 0);
         return hitsLeader ? SimulatedCandidate.LEADERSHIP : world.lock();
     }

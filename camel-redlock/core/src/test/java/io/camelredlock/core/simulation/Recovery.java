@@ -42,11 +42,11 @@ final class Recovery {
     static Duration longestWait(RedlockOptions options, ModelGroup.@Nullable Kind topology) {
         Duration leftOver = options.ttl().multipliedBy(3).plus(options.longestMaxTtl());
         Duration takeover = options.takeover() == Takeover.CLASSIC ? Duration.ZERO : options.longestHold();
-        Duration confirmation = options.takeover().hasRollCall() && topology == ModelGroup.Kind.ADDRESS
-                ? lag(options, topology).multipliedBy(2).plus(options.longestHold()) // S-Y5
+        Duration suspicion = options.takeover().hasRollCall() && topology != null && !topology.hasWitnesses()
+                ? lag(options, topology).multipliedBy(2).plus(options.longestHold()) // S-J8
                 : Duration.ZERO;
         return leftOver.plus(takeover)
-                .plus(confirmation)
+                .plus(suspicion)
                 .plus(topology == null ? Duration.ZERO : lag(options, topology))
                 .plus(ATTEMPTS);
     }

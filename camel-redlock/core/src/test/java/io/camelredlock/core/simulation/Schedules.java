@@ -52,9 +52,8 @@ public final class Schedules {
     private SchedulePlan plan(long seed) {
         long place = Math.floorMod(seed, MIX);
         Takeover trusting = switch (Math.floorMod(seed, VARIANTS_EVERY)) {
-            case 0, 20 -> Takeover.ROLL_CALL;
+            case 0, 10, 20, 30 -> Takeover.ROLL_CALL;
             case 1 -> Takeover.MARKER;
-            case 10, 30 -> Takeover.ROLL_CALL;
             default -> Takeover.GUARDED;
         };
         Takeover drawn = place < 7 ? trusting : place < 9 ? Takeover.STRICT : Takeover.CLASSIC;

@@ -82,6 +82,11 @@ final class SimulatedClient {
             return servers.get(0).records().releasedMillis() > 0;
         }
 
+        /** Whether most holders do long work, and the usual faults are too rare to end it. */
+        boolean isAboutWork() {
+            return extras.contains(Extra.OUTAGES) || extras.contains(Extra.ABSENCES);
+        }
+
         /** How many nodes may fail. They are the first ones. */
         int faultyNodes() {
             return sparesMajority() ? (servers.size() - 1) / 2 : servers.size();

@@ -53,10 +53,11 @@ class SimulationTest {
             case KEY_AND_META_DELETED -> takeover == Takeover.STRICT;
             case GRANTS_WITHOUT_CAUSE_TO_WAIT -> takeover == Takeover.GUARDED;
             case QUIET_RELEASES -> takeover != Takeover.STRICT;
-            case WAITS, WORK_OUTLASTED_LEASE -> takeover != Takeover.CLASSIC;
+            case DOUBTS, RESUMPTIONS -> takeover == Takeover.GUARDED;
+            case WAITS, LATE_MINTS, WORK_OUTLASTED_LEASE -> takeover != Takeover.CLASSIC;
             default ->
                 !figure.needsRoutes()
-                        && !figure.needsConfirmed()
+                        && !figure.needsRollCall()
                         && (takeover != Takeover.CLASSIC || !figure.losesData());
         };
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a takeover wait of one process that has no cause. In {@code guarded} and {@code confirmed}, only two things
+ * Reports a takeover wait of one process that has no cause. In {@code guarded} and {@code rollCall}, only two things
  * excuse a wait: a grant of that name that nobody released, or a node that has lost data, was replaced or has stepped
  * its clock. While a majority of the nodes is clean and reachable, nothing excuses a wait, however the contenders
  * divide the nodes.
@@ -85,6 +85,7 @@ final class WaitReferee implements Metrics {
 
     @Override
     public void takeoverWait(boolean held, long nanos) {
+        world.figures().count(Figure.WAITS);
         judge(nanos / 1_000_000 + " ms for " + wanted);
     }
 

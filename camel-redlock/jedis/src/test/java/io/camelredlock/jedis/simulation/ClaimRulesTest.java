@@ -255,7 +255,7 @@ class ClaimRulesTest {
     private Answer run(Verb verb, Token... tokens) {
         List<Long> fences = List.of(Verb.ACQUIRE, Verb.MINT, Verb.CLAIM).contains(verb) ? List.of(1L) : List.of();
         Command command = new Command(verb, List.of(LOCK), List.of(tokens), TTL.toMillis(), fences, "member");
-        return server().data().run(new Call(command, answer -> {}), new Sender(DEFAULTS), server());
+        return server().data().run(new Call(command, answer -> {}), new Sender(DEFAULTS, DEFAULTS.takeover()), server());
     }
 
     /** Ends the lease by an outage, and lets all takeover waits pass. */

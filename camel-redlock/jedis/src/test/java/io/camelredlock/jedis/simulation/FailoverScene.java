@@ -159,6 +159,7 @@ final class FailoverScene {
             RedlockOptions options = builder.memberId(name).build();
             for (ModelGroup group : groups) {
                 ModelNode link = new ModelNode(time, clock, group.master().server());
+                link.sendAs(options.takeover());
                 link.checkEvery(MAX_TTL.dividedBy(4));
                 if (options.takeover() == Takeover.ROLL_CALL) {
                     link.checkNewData();

@@ -52,7 +52,7 @@ class KeptTermTest {
     /** The old master keeps another replica, so that S-Y5 does not hide a fault of S-Y1. */
     private void leadWithTwoReplicas(Kind kind) {
         lead(kind);
-        scene.group(0).noticeLossAfter(Duration.ofDays(1));
+        scene.group(0).addSpareReplica();
     }
 
     private Contender join() {

@@ -40,6 +40,7 @@ class LuaSimulationTest {
                             Figure.FORCED_RELEASE,
                             Figure.ADOPTIONS,
                             Figure.HEIRS,
+                            Figure.RESUMPTIONS,
                             Figure.WORK_OUTLASTED_LEASE,
                             Figure.HEALS);
         }

@@ -112,7 +112,7 @@ class RollCallTest {
         List<Token> words = Stream.of(scene.server().check().incarnation().marker(), name, text)
                 .map(Token::new)
                 .toList();
-        return scene.server().execute(new Command(Verb.ROLL, List.of(), words, 0, List.of(++ghostCalls, top, 0L), ""));
+        return scene.server().execute(new Command(Verb.ROLL, List.of(), words, 0, List.of(++ghostCalls, top, 0L, 0L), ""));
     }
 
     private Contender besideGhost() {

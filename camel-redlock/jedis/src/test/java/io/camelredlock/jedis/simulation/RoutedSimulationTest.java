@@ -32,16 +32,12 @@ class RoutedSimulationTest {
                             .toList());
             assertThat(schedules.figures(Takeover.ROLL_CALL).occurred())
                     .contains(
-                            Figure.TERMS_KEPT,
+                            Figure.DOUBTS,
+                            Figure.RESUMPTIONS,
+                            Figure.RECLAIMS,
                             Figure.EARLY_RETURN,
-                            Figure.OTHER_MODE_JOINED,
                             Figure.CLOCK_STEPPED,
                             Figure.KEY_EVICTED,
-                            Figure.FORCED_RELEASE,
-                            Figure.PROCESS_PAUSED,
-                            Figure.SENTINEL_RESTARTED);
-            assertThat(schedules.figures(Takeover.ROLL_CALL).occurred())
-                    .contains(
                             Figure.EARLY_GRANTS,
                             Figure.LOCKS_KEPT,
                             Figure.TERMS_KEPT,

@@ -52,9 +52,12 @@ class MixedTtlScheduleTest {
         cluster.pass(Duration.ofMillis(4_910));
         server.stepClock(Duration.ofMillis(95));
 
+        long startNanos = cluster.time().nanos();
         acquire(longer);
 
         assertThat(first.isValid()).isFalse();
-        assertThat(server.waits()).as("waits caused by the step").isZero();
+        assertThat(Duration.ofNanos(cluster.time().nanos() - startNanos))
+                .as("the wait after the step")
+                .isLessThan(Duration.ofSeconds(1));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import io.camelredlock.core.model.Replication;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
@@ -173,8 +174,9 @@ final class SimulatedAddress implements ModelRoute {
     }
 
     @Override
-    public Duration confirmationLag(ModelServer server) {
-        return history.confirmationLag(group.missesReplica(server));
+    public Replication replication(ModelServer server) {
+        int replicas = group.replicas(server);
+        return new Replication(history.confirmationLag(replicas < 0), replicas, history.predecessorLag(true));
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import io.camelredlock.core.model.Replication;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.Confirming;
@@ -12,7 +13,7 @@ import io.camelredlock.jedis.internal.data.PeerTakeoverModes;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Feeds {@link PeerTakeoverModes} with the notes on the server that a client uses (S-Y3, S-Y6). */
+/** Feeds {@link PeerTakeoverModes} with the notes on the server that a client uses (S-J7). */
 final class SimulatedModes implements Confirming {
 
     private final ModelGroup group;
@@ -30,7 +31,7 @@ final class SimulatedModes implements Confirming {
         this.clock = clock;
         this.options = options;
         this.life = options.maxTtl().multipliedBy(3);
-        this.modes = new PeerTakeoverModes(options.takeover().hasRollCall(), life);
+        this.modes = new PeerTakeoverModes(options.takeover().hasRollCall(), life.plus(options.longestHold()));
     }
 
     @Override
@@ -53,7 +54,7 @@ final class SimulatedModes implements Confirming {
     }
 
     @Override
-    public Optional<Confirmation> confirm(long checkedNanos, Duration lag, long sentNanos) {
-        return modes.confirm(checkedNanos, lag, 0, Duration.ZERO, sentNanos);
+    public Optional<Confirmation> confirm(long checkedNanos, Replication shown, long sentNanos) {
+        return modes.confirm(checkedNanos, shown.lag(), shown.replicas(), shown.suspectLag(), sentNanos);
     }
 }
