@@ -61,6 +61,8 @@ public final class ModelGroup {
     private ModelServer standby;
     private long unnoticedNanos;
     private int spareReplicas;
+    private boolean hidesReplicas;
+    private Duration longestStaleness = ADDRESS_LAG;
 
     public ModelGroup(VirtualTime time, Kind kind, ModelServer first) {
         this.time = time;
@@ -133,7 +135,7 @@ public final class ModelGroup {
 
     /** How many replicas the server shows as online; -1 if it shows that it has lost all. */
     public int replicas(ModelServer server) {
-        if (!kind.failsOver()) {
+        if (!kind.failsOver() || hidesReplicas) {
             return 0;
         }
         boolean isUnnoticed = server.equals(standby) && time.nanos() - master().sinceNanos() < unnoticedNanos;
@@ -149,6 +151,21 @@ public final class ModelGroup {
     /** Gives each master a second replica, which is never promoted and stays with a replaced master. */
     public void addSpareReplica() {
         spareReplicas = 1;
+    }
+
+    /** From now on no server shows a replica, as behind some managed services. */
+    public void hideReplicas() {
+        hidesReplicas = true;
+    }
+
+    /** How long a look-up may return a replaced master. */
+    public Duration longestStaleness() {
+        return longestStaleness;
+    }
+
+    /** Lets look-ups be as stale as clients assume if they do not set {@code addressLag}. */
+    public void allowStaleLookUps() {
+        longestStaleness = Duration.ofSeconds(60);
     }
 
     /** Lets a replaced master notice the loss of its replica only after this time, as in a network partition. */

@@ -39,7 +39,8 @@ final class Absences {
     }
 
     private void strike() {
-        SimulatedClient holder = clients.stream().filter(this::holds).findFirst().orElse(null);
+        SimulatedClient holder =
+                clients.stream().filter(this::holds).findFirst().orElse(null);
         if (holder == null) {
             within(holdNanos / 4, this::strike);
             return;

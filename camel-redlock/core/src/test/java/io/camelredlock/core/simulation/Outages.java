@@ -23,7 +23,7 @@ final class Outages {
         this.world = world;
         this.random = new SplittableRandom(29 * plan.seed());
         this.ttlNanos = ttl.toNanos();
-        this.mayRestart = plan.nodesForget() && !plan.extras().contains(Extra.KEPT_LEDGERS);
+        this.mayRestart = plan.losesData() && !plan.extras().contains(Extra.KEPT_LEDGERS);
     }
 
     void begin() {

@@ -218,6 +218,7 @@ class ClaimRulesTest {
         CompletableFuture<Optional<Lease>> waiting = await(member("rival"));
         interrupt(ModelOutage.Kind.REFUSES_WRITES);
         worker.link(0).down(true);
+        assertThat(work.isValid()).isFalse();
         cluster.pass(SECOND.multipliedBy(3));
         worker.link(0).down(false);
 
@@ -255,14 +256,15 @@ class ClaimRulesTest {
     private Answer run(Verb verb, Token... tokens) {
         List<Long> fences = List.of(Verb.ACQUIRE, Verb.MINT, Verb.CLAIM).contains(verb) ? List.of(1L) : List.of();
         Command command = new Command(verb, List.of(LOCK), List.of(tokens), TTL.toMillis(), fences, "member");
-        return server().data().run(new Call(command, answer -> {}), new Sender(DEFAULTS, DEFAULTS.takeover()), server());
+        return server().data()
+                .run(new Call(command, answer -> {}), new Sender(DEFAULTS, DEFAULTS.takeover()), server());
     }
 
     /** Ends the lease by an outage, and lets all takeover waits pass. */
     private Lease lose(Lease work) {
         interrupt(ModelOutage.Kind.IS_DOWN);
+        assertThat(work.isValid()).isFalse(); // The question ends the doubt.
         cluster.pass(MINUTE);
-        assertThat(work.isValid()).isFalse();
         return work;
     }
 

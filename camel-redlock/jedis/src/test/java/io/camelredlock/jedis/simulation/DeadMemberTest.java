@@ -3,6 +3,7 @@ package io.camelredlock.jedis.simulation;
 
 import static io.camelredlock.jedis.simulation.FailoverScene.MAX_TTL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelGroup.Kind;
@@ -140,9 +141,12 @@ class DeadMemberTest {
         assertSilentMemberHoldsAlone(silent, locking(join()));
     }
 
-    /** A step forward hides in a gap if the clock was set back during that gap, while the line was written. */
+    /**
+     * A limit that the manual states. A step forward hides in a gap if the clock was set back during that gap, while
+     * the line was written.
+     */
     @Test
-    void datesProveNothingAfterAGap() {
+    void twoClockStepsThatCancelInAGapHideALine() {
         scene = new FailoverScene(Kind.NEVER_MOVES, 1);
         Contender silent = admitted();
         Contender newcomer = withoutCalls(join());
@@ -156,7 +160,8 @@ class DeadMemberTest {
         newcomer.link(0).down(false);
         scene.pass(1_100);
 
-        assertSilentMemberHoldsAlone(silent, locking(newcomer));
+        assertThatThrownBy(() -> assertSilentMemberHoldsAlone(silent, locking(newcomer)))
+                .hasMessageContaining("two hold at once");
     }
 
     /** The silent member has moved and holds, and the newcomer's address still leads to the old master. */

@@ -13,6 +13,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
@@ -22,8 +23,13 @@ import io.camelredlock.core.model.VirtualTime;
 import io.camelredlock.core.simulation.Figures;
 import io.camelredlock.core.simulation.Holding;
 import io.camelredlock.core.simulation.Referee;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Command;
 import io.camelredlock.core.spi.Environment;
+import io.camelredlock.core.spi.LeaseWatch;
 import io.camelredlock.core.spi.Metrics;
+import io.camelredlock.core.spi.Token;
+import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +41,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +60,7 @@ final class FailoverScene {
     private final List<ModelGroup> groups;
     private final Routes routes;
     private int members;
+    private long ownCalls;
 
     FailoverScene(ModelGroup.Kind kind, int nodes) {
         this(kind, nodes, new ShippedRoutes());
@@ -87,14 +95,32 @@ final class FailoverScene {
         onShard.forEach(ModelGroup::converge);
     }
 
+    /** Makes a call in the roll for a member that only the test knows. An empty text writes no line. */
+    Answer callAs(String name, String text, long top) {
+        List<Token> words = Stream.of(server().check().incarnation().marker(), name, text)
+                .map(Token::new)
+                .toList();
+        List<Resource> roll = List.of(new Resource(Resource.Space.MEMBERS, "roll"));
+        return server().execute(new Command(Verb.ROLL, roll, words, 0, List.of(++ownCalls, top, 0L, 0L), ""));
+    }
+
+    /** The lines of the master's roll. */
+    List<String> lines() {
+        return callAs("reader", "", 0).members().stream()
+                .map(Answer.Member::id)
+                .filter(entry -> entry.contains(" "))
+                .toList();
+    }
+
     /** Lets time pass, and fails if the referee saw a violation. */
     void pass(long millis) {
         time.pass(Duration.ofMillis(millis));
         assertThat(referee.violations().stream().limit(1)).isEmpty();
     }
 
+    /** A member in {@code guarded}, whose takeover waits no roll call replaces. */
     Contender join() {
-        return join(RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL));
+        return join(Takeover.GUARDED);
     }
 
     Contender join(RedlockOptionsBuilder options) {
@@ -107,7 +133,8 @@ final class FailoverScene {
 
     /** A member in {@code guarded} that cannot read the notes of the others. The test writes its note. */
     Contender joinWithoutComparingModes() {
-        return new Contender(RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL), false);
+        return new Contender(
+                RedlockOptions.builder().ttl(MAX_TTL).maxTtl(MAX_TTL).takeover(Takeover.GUARDED), false);
     }
 
     /** A new member that holds the lock. */
@@ -116,7 +143,7 @@ final class FailoverScene {
     }
 
     Contender holder(String... names) {
-        Contender holder = join().acquire(MAX_TTL, names);
+        Contender holder = join().acquire(MAX_TTL, false, names);
         pass(100);
         assertThat(holder.holds()).isTrue();
         return holder;
@@ -216,10 +243,15 @@ final class FailoverScene {
         }
 
         Contender acquire(Duration ttl) {
-            return acquire(ttl, "lock");
+            return acquire(ttl, false, "lock");
         }
 
-        private Contender acquire(Duration ttl, String... names) {
+        /** Takes the lock for work that pauses in doubt, and that claims the lock after a loss. */
+        Contender work() {
+            return acquire(redlock.options().ttl(), true, "lock");
+        }
+
+        private Contender acquire(Duration ttl, boolean canPause, String... names) {
             LeaseRequest request = redlock.request(names)
                     .ttl(ttl)
                     .timeout(LeaseRequest.FOREVER)
@@ -227,7 +259,12 @@ final class FailoverScene {
             CompletionStage<Optional<Lease>> attempt = redlock.acquireAsync(request);
             attempt.thenAccept(granted -> {
                 lease = granted.orElseThrow();
-                referee.granted(Holding.of(lease), clock, name);
+                Holding holding = Holding.of(lease);
+                referee.granted(holding, clock, name);
+                if (canPause) {
+                    redlock.threadLocks().keepOthersOut(lease);
+                    referee.allowDoubt(holding, Duration.ofSeconds(30));
+                }
             });
             return this;
         }
@@ -237,7 +274,17 @@ final class FailoverScene {
         }
 
         boolean holds() {
-            return lease != null && lease.isValid();
+            return lease != null && LeaseWatch.of(lease).isValid();
+        }
+
+        boolean isInDoubt() {
+            return LeaseWatch.of(lease()).isInDoubt();
+        }
+
+        boolean isAdmitted() {
+            return redlock.takeoverDelay()
+                    .filter(wait -> wait.cause() == TakeoverCause.ROLL_CALL)
+                    .isEmpty();
         }
 
         /** Gives up its lease and its leadership, and closes its engine. That takes a moment. */

@@ -7,8 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.TakeoverCause;
-import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelServer;
@@ -18,18 +16,18 @@ import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Directed schedules for leaders that keep their term (S-Y). The referee checks every event.
+ * Directed schedules for leaders under the roll call (S-P). The referee checks every event.
  *
  * <p>Most have one shape. The leader is cut off right after an extension, so its key on the old master expires 4 s
- * later. After 3 s the replica is promoted, and the leader moves there. A rival stays on the old master.
+ * later. Then the replica is promoted, and the leader moves there. A rival follows, or stays on the old master.
  */
 @ExtendWith(MutedLog.class)
 class KeptTermTest {
@@ -47,12 +45,6 @@ class KeptTermTest {
         scene.pass(100);
         term = leader.term();
         assertThat(term).isPositive();
-    }
-
-    /** The old master keeps another replica, so that S-Y5 does not hide a fault of S-Y1. */
-    private void leadWithTwoReplicas(Kind kind) {
-        lead(kind);
-        scene.group(0).addSpareReplica();
     }
 
     private Contender join() {
@@ -87,45 +79,82 @@ class KeptTermTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SENTINEL", "ADDRESS"})
-    void rivalOnTheOldMasterNeedsACheckAfterItsWait(String kind) {
-        leadWithTwoReplicas(Kind.valueOf(kind));
+    @CsvSource({"SENTINEL, true", "SENTINEL, false", "ADDRESS, true", "ADDRESS, false", "ADDRESS_BY_DEFAULT, false"})
+    void termOutlastsAFailOverThatTheRivalFollows(String kind, boolean replicaHasKey) {
+        lead(Kind.valueOf(kind));
         Contender rival = join().compete();
-        ModelServer old = scene.server();
-        cutLeaderOff();
         scene.pass(3_000);
+        if (replicaHasKey) {
+            scene.group(0).demote();
+        }
+
+        scene.failOver(0);
+        scene.pass(1);
+        List.of(rival, leader).forEach(Contender::checkMaster);
+
+        assertTermLasts();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SENTINEL", "ADDRESS"})
+    void rivalThatStaysOnTheOldMasterCostsTheTerm(String kind) {
+        lead(Kind.valueOf(kind));
+        Contender rival = join().compete();
+        scene.pass(3_000);
+        cutLeaderOff();
+        scene.pass(2_000);
 
         moveLeaderAwayFrom(rival);
 
-        assertTermLasts();
-        assertThat(old.lastHolder(LEADERSHIP)).isNotEqualTo(leader.election().memberId());
+        scene.pass(LONG);
+        assertThat(leader.term()).isGreaterThan(term);
     }
 
-    @Test
-    void rivalOutwaitsAStaleAddress() {
-        leadWithTwoReplicas(Kind.ADDRESS);
-        join().compete().link(0).route().delayAnswers(any -> ModelGroup.ADDRESS_LAG.toNanos());
+    /** The leader has not read the line of this rival, and so ends a roll call without it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SENTINEL", "ADDRESS"})
+    void newcomerOnTheOldMasterNeedsACheckAfterItsWait(String kind) {
+        lead(Kind.valueOf(kind));
         cutLeaderOff();
-        scene.pass(3_000);
+        scene.pass(2_000);
+
+        moveLeaderAwayFrom(arrived(join()));
+
+        assertTermLasts();
+    }
+
+    /** The old master keeps another replica, so that only the lag protects. */
+    @Test
+    void newcomerOutwaitsAStaleAddress() {
+        lead(Kind.ADDRESS);
+        scene.group(0).addSpareReplica();
+        scene.group(0).noticeLossAfter(Duration.ofDays(1));
+        cutLeaderOff();
+        arrived(join()).link(0).route().delayAnswers(any -> ModelGroup.ADDRESS_LAG.toNanos());
+        scene.pass(2_900);
 
         moveLeader();
 
         assertTermLasts();
     }
 
-    @Test
-    void endedWaitForNewDataIsNotSettledYet() {
-        rivalComesAfterTheWaitFor(ModelServer::flush);
-    }
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void oldMasterThatForgetsTheLeaderAdmitsNoRival(boolean isFlushed) {
+        lead(Kind.SENTINEL);
+        cutLeaderOff();
+        if (isFlushed) {
+            scene.server().flush();
+        } else {
+            scene.server().evict(LEADERSHIP, ModelServer.KEY_AND_HASH);
+            scene.server().evictRoll();
+        }
+        Contender rival = arrived(join());
+        scene.pass(2_000);
 
-    @Test
-    void endedWaitForALongClockStepIsNotSettledYet() {
-        rivalComesAfterTheWaitFor(server -> server.stepClock(Duration.ofDays(8)));
-    }
+        moveLeaderAwayFrom(rival);
 
-    @Test
-    void unreleasedEndProvesNothingAfterAClockStep() {
-        rivalComesAfterTheWaitFor(server -> server.stepClock(Duration.ofMinutes(1)));
+        assertTermLasts();
     }
 
     @Test
@@ -142,103 +171,32 @@ class KeptTermTest {
         assertThat(next.term()).isGreaterThan(term);
     }
 
-    /** The fault makes the leader's key on the old master look long gone. */
-    private void rivalComesAfterTheWaitFor(Consumer<ModelServer> fault) {
-        lead(Kind.SENTINEL);
-        Contender rival = join();
-        cutLeaderOff();
-        fault.accept(scene.server());
-        for (int look = 0; look < 30; look++) {
-            rival.link(0).check();
-            scene.pass(100);
-        }
-        moveLeaderAwayFrom(rival);
-        scene.pass(1_600);
-        assertThat(rival.engine().takeoverDelay()).isEmpty();
-
-        rival.compete();
-
-        assertTermLasts();
-    }
-
     @Test
-    void evictionBeforeTheFirstReplyIsNotSettledYet() {
+    void termEndsIfTheLeaderComesLate() {
         lead(Kind.SENTINEL);
         cutLeaderOff();
-        scene.server().evict(LEADERSHIP, ModelServer.KEY_AND_HASH);
-        join();
-        scene.pass(3_000);
-        Contender rival = join();
-        rival.link(0).loseReplies(true);
-        moveLeaderAwayFrom(rival);
-        scene.pass(1_600);
-
-        rival.link(0).loseReplies(false);
-        rival.link(0).check();
-        scene.pass(10);
-        rival.compete();
-
-        assertTermLasts();
-    }
-
-    @Test
-    void lockEndsWithTheFailOverThatALeaderOutlasts() {
-        lead(Kind.SENTINEL);
-        leader.acquire(MAX_TTL);
-        cutLeaderOff();
-        assertThat(leader.holds()).isTrue();
+        scene.pass(3_500);
 
         moveLeader();
 
-        assertTermLasts();
-        assertThat(leader.holds()).isFalse();
-    }
-
-    @Test
-    void termEndsIfTheLeaderComesLateOrItsKeyIsMissing() {
-        for (boolean isLate : List.of(true, false)) {
-            lead(Kind.SENTINEL);
-            if (isLate) {
-                cutLeaderOff();
-                scene.pass(3_500);
-            }
-
-            moveLeader();
-
-            scene.pass(LONG);
-            assertThat(leader.term()).isGreaterThan(term);
-        }
-    }
-
-    /** Returns 3.8 s into a wait of 4 s, whose key the replica has. */
-    private void waitForNewData() {
-        scene = new FailoverScene(Kind.SENTINEL, 1);
-        scene.server().flush();
-        leader = join().compete();
-        scene.pass(3_800);
-        scene.group(0).demote();
-        assertThat(leader.term()).isZero();
-    }
-
-    @Test
-    void waitingAttemptStartsOverOnTheNewMaster() {
-        waitForNewData();
-
-        moveLeader();
-
-        scene.pass(3_800);
-        assertThat(leader.term()).isZero();
         scene.pass(LONG);
-        assertThat(leader.term()).isPositive();
+        assertThat(leader.term()).isGreaterThan(term);
     }
 
     @Test
     void keptTermRaisesACounterThatMissedItsMinting() {
-        waitForNewData();
-        scene.pass(2_200);
+        lead(Kind.SENTINEL);
+        leader.kill();
+        leader = join().compete();
+        leader.link(0).refuse(command -> {
+            if (command.verb() == Verb.MINT) {
+                scene.group(0).demote(); // The replica gets the key, but not its counter.
+            }
+            return false;
+        });
+        scene.pass(LONG);
         term = leader.term();
-        assertThat(scene.group(0).standby().isHeldBy(leader.election().memberId(), LEADERSHIP, term))
-                .isFalse();
+        assertThat(scene.group(0).standby().data().counter(LEADERSHIP)).isLessThan(term);
 
         moveLeader();
 
@@ -267,36 +225,14 @@ class KeptTermTest {
         assertThat(rival.term()).isGreaterThan(term);
     }
 
+    /** A limit that the manual states. It also shows that these schedules can have two leaders. */
     @Test
-    void guardedMemberThatStartsDuringTheFailOverChecksToo() {
+    void memberOfAnotherModeThatStartsDuringTheFailOverCanLeadToo() {
         lead(Kind.SENTINEL);
         cutLeaderOff();
-        scene.pass(3_000);
+        scene.pass(2_000);
 
         moveLeaderAwayFrom(arrived(scene.join(Takeover.GUARDED)));
-
-        assertTermLasts();
-    }
-
-    @Test
-    void classicMemberNeverWaits() {
-        lead(Kind.ADDRESS);
-        Contender classic = arrived(scene.join(Takeover.CLASSIC));
-
-        leader.kill();
-
-        scene.pass(MAX_TTL.toMillis() + 500);
-        assertThat(classic.term()).isGreaterThan(term);
-    }
-
-    /** The limit that the manual states. It also shows that these schedules can have two leaders. */
-    @Test
-    void earlierReleaseThatStartsDuringTheFailOverCanLeadToo() {
-        lead(Kind.SENTINEL);
-        cutLeaderOff();
-        scene.pass(3_000);
-
-        moveLeaderAwayFrom(arrived(scene.joinWithoutComparingModes()));
 
         assertThatThrownBy(this::assertTermLasts).hasMessageContaining("two hold at once");
     }
@@ -307,17 +243,17 @@ class KeptTermTest {
         return member;
     }
 
-    /** With a silence of 2 s, the old master shows the loss of its replica only after the rival has taken the key. */
+    /** With a silence of 2 s, the old master shows the loss of its replica only during the wait of the rival. */
     @ParameterizedTest
     @ValueSource(ints = {0, 2_000})
-    void rivalOutwaitsTheLeaderWhenTheAddressReturns(int silenceMillis) {
+    void newcomerOutwaitsTheLeaderWhenTheAddressReturns(int silenceMillis) {
         lead(Kind.ADDRESS);
         scene.group(0).noticeLossAfter(Duration.ofMillis(silenceMillis));
-        Contender rival = join().compete();
         cutLeaderOff();
-        scene.pass(3_000);
-        moveLeaderAwayFrom(rival);
+        Contender rival = arrived(join());
         scene.pass(2_000);
+        moveLeaderAwayFrom(rival);
+        scene.pass(2_500);
         assertThat(leader.term()).isEqualTo(term);
 
         leader.checkMaster();
@@ -330,25 +266,39 @@ class KeptTermTest {
     }
 
     @Test
-    void successorOfADeadLeaderWaitsOnlyTheLagAndIsNamedAfterIt() {
+    void successorOfADeadLeaderWaitsOnlyForItsKey() {
         lead(Kind.ADDRESS);
         Contender next = join().compete();
         Contender observer = observer();
+        scene.pass(3_000);
         cutLeaderOff();
         leader.kill();
 
-        scene.pass(MAX_TTL.plus(ModelGroup.ADDRESS_LAG).toMillis() - 50);
+        scene.pass(MAX_TTL.toMillis() + 500);
 
-        assertThat(next.term()).isZero();
-        assertThat(observer.election().leader()).isEmpty();
-        assertThat(observer.heardOf()).doesNotContain(next.election().memberId());
-        scene.pass(700);
         assertThat(next.term()).isGreaterThan(term);
+        scene.pass(MAX_TTL.toMillis());
         assertThat(observer.heardOf()).endsWith(next.election().memberId());
-        assertThat(next.engine().takeoverDelay().map(TakeoverDelay::cause)).contains(TakeoverCause.ROLL_CALL);
-        scene.pass(LONG);
-        assertThat(next.engine().takeoverDelay()).isEmpty();
-        assertChangeIsFree(next);
+    }
+
+    /** No leader is in doubt, so its successor need not spoil a roll call (S-J5). */
+    @Test
+    void successorOfADeadLeaderKeepsItsTermThroughARestart() {
+        lead(Kind.NEVER_MOVES);
+        Contender next = join().compete();
+        scene.pass(3_000);
+        cutLeaderOff();
+        leader.kill();
+        scene.pass(MAX_TTL.toMillis() + 1_300);
+        leader = next;
+        term = next.term();
+        assertThat(term).isPositive();
+
+        scene.server().forget();
+
+        scene.pass(1_100);
+        assertThat(next.isAdmitted()).isTrue();
+        assertTermLasts();
     }
 
     @Test
@@ -368,16 +318,8 @@ class KeptTermTest {
         return observer;
     }
 
-    private void assertChangeIsFree(Contender from) {
-        Contender to = join().compete();
-        scene.pass(100);
-        from.election().stop(CompletableFuture.completedFuture(null));
-        scene.pass(100);
-        assertThat(to.term()).isPositive();
-    }
-
     @Test
-    void followerNamesAKeptLeaderThroughoutTheWait() {
+    void followerNamesAKeptLeaderThroughoutTheFailOver() {
         lead(Kind.SENTINEL);
         Contender observer = observer();
         cutLeaderOff();
@@ -390,36 +332,28 @@ class KeptTermTest {
         }
     }
 
-    @Test
-    void followerNamesNobodyWhileTheFormerLeaderWaitsAgain() {
-        lead(Kind.NEVER_MOVES);
-        Contender observer = observer();
-
-        scene.server().forget();
-
-        scene.pass(MAX_TTL.toMillis() - 100);
-        assertThat(leader.term()).isZero();
-        assertThat(observer.election().leader()).isEmpty();
-        scene.pass(LONG);
-        assertThat(observer.election().leader()).contains(leader.election().memberId());
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"SENTINEL", "ADDRESS", "NEVER_MOVES"})
-    void normalOperationSendsTheSameCommandsAsGuarded(String kind) {
+    void normalOperationSendsTheSameCommandsAsGuardedBesideTheCalls(String kind) {
         assertThat(commands(Kind.valueOf(kind), Takeover.ROLL_CALL))
                 .isEqualTo(commands(Kind.valueOf(kind), Takeover.GUARDED));
     }
 
     private static List<Long> commands(Kind kind, Takeover takeover) {
         FailoverScene calm = new FailoverScene(kind, 1);
-        Contender first = calm.join(takeover).compete().acquire(MAX_TTL);
+        Contender first = calm.join(takeover);
+        Contender second = calm.join(takeover);
+        calm.pass(3_000);
+        first.compete().acquire(MAX_TTL);
         calm.pass(100);
-        Contender second = calm.join(takeover).compete();
+        second.compete();
         calm.pass(LONG);
         first.election().stop(CompletableFuture.completedFuture(null));
         calm.pass(100);
         assertThat(second.term()).isPositive();
-        return Stream.of(Verb.values()).map(calm.server()::count).toList();
+        return Stream.of(Verb.values())
+                .filter(verb -> verb != Verb.ROLL)
+                .map(calm.server()::count)
+                .toList();
     }
 }

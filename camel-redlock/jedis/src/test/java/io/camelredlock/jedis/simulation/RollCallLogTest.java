@@ -28,7 +28,9 @@ class RollCallLogTest {
         try (CapturedLog log = new CapturedLog()) {
             scene.failOver(0);
             scene.pass(12_000);
-            return log.lines();
+            return log.lines().stream()
+                    .filter(line -> line.contains("roll call"))
+                    .toList();
         }
     }
 
@@ -36,6 +38,13 @@ class RollCallLogTest {
     void endIsOneLine() {
         join();
         assertThat(logOfFailOver()).singleElement().asString().contains("the roll call has ended");
+    }
+
+    @Test
+    void anotherModeIsNamed() {
+        scene.join(RedlockOptions.builder().takeover(Takeover.STRICT));
+        join();
+        assertThat(logOfFailOver()).singleElement().asString().contains("takeover=strict");
     }
 
     @Test

@@ -11,16 +11,13 @@ import io.camelredlock.core.OrderlyStop;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.TakeoverCause;
-import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.simulation.MutedLog;
-import io.camelredlock.core.spi.Answer;
-import io.camelredlock.core.spi.Command;
-import io.camelredlock.core.spi.Token;
 import io.camelredlock.core.spi.Verb;
+import io.camelredlock.jedis.internal.script.LuaData;
+import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,7 +47,6 @@ class RollCallTest {
     private static final long LONG = 20_000;
 
     private FailoverScene scene = new FailoverScene(Kind.SENTINEL, 1);
-    private long ghostCalls;
 
     private void on(Kind kind) {
         scene = new FailoverScene(kind, 1);
@@ -63,7 +59,7 @@ class RollCallTest {
     private Contender admitted() {
         Contender member = join();
         scene.pass(SOON);
-        assertThat(isAdmitted(member)).isTrue();
+        assertThat(member.isAdmitted()).isTrue();
         return member;
     }
 
@@ -72,10 +68,6 @@ class RollCallTest {
         scene.pass(10);
         assertThat(member.holds()).isTrue();
         return member;
-    }
-
-    private static boolean isAdmitted(Contender member) {
-        return !member.engine().takeoverDelay().map(TakeoverDelay::cause).equals(Optional.of(TakeoverCause.ROLL_CALL));
     }
 
     private void failOver(Contender... following) {
@@ -98,21 +90,7 @@ class RollCallTest {
     }
 
     private void ghost(String name, String text) {
-        call(name, "ghost " + text, 0);
-    }
-
-    private List<String> lines() {
-        return call("reader", "", 0).members().stream()
-                .map(Answer.Member::id)
-                .filter(entry -> entry.contains(" "))
-                .toList();
-    }
-
-    private Answer call(String name, String text, long top) {
-        List<Token> words = Stream.of(scene.server().check().incarnation().marker(), name, text)
-                .map(Token::new)
-                .toList();
-        return scene.server().execute(new Command(Verb.ROLL, List.of(), words, 0, List.of(++ghostCalls, top, 0L, 0L), ""));
+        scene.callAs(name, "ghost " + text, 0);
     }
 
     private Contender besideGhost() {
@@ -129,7 +107,7 @@ class RollCallTest {
             member.checkMaster();
             member.link(0).check();
             scene.pass(100);
-            assertThat(isAdmitted(member)).as("admitted after %d ms", passed).isFalse();
+            assertThat(member.isAdmitted()).as("admitted after %d ms", passed).isFalse();
         }
     }
 
@@ -137,11 +115,11 @@ class RollCallTest {
         scene.pass(100);
         member.checkMaster();
         scene.pass(SOON);
-        assertThat(isAdmitted(member)).isTrue();
+        assertThat(member.isAdmitted()).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SENTINEL", "ADDRESS"})
+    @ValueSource(strings = {"SENTINEL", "ADDRESS", "ADDRESS_BY_DEFAULT"})
     void lockAndTermOutlastTwoFailOversAndTheLockPassesOnAtOnce(String kind) {
         on(Kind.valueOf(kind));
         Contender holder = holding(admitted()).compete();
@@ -200,7 +178,7 @@ class RollCallTest {
         Contender member = admitted();
         leaveBehind(member);
         scene.pass(MAX_TTL.toMillis());
-        assertThat(isAdmitted(member)).isFalse();
+        assertThat(member.isAdmitted()).isFalse();
     }
 
     @Test
@@ -210,7 +188,7 @@ class RollCallTest {
         scene.pass(LONG);
         members.forEach(member -> member.link(0).down(false));
         scene.pass(SOON);
-        assertThat(members).allMatch(RollCallTest::isAdmitted);
+        assertThat(members).allMatch(Contender::isAdmitted);
     }
 
     /** The member has not seen its last call, so its lapsed line looks like a living member's. */
@@ -228,18 +206,18 @@ class RollCallTest {
         member.link(0).loseReplies(false);
         member.link(0).down(false);
         scene.pass(SOON);
-        assertThat(isAdmitted(member)).isTrue();
+        assertThat(member.isAdmitted()).isTrue();
     }
 
     @Test
     void eachArrivalAndEachRestoredProcessHasANewName() {
         Contender member = admitted();
-        List<String> seen = new ArrayList<>(lines());
+        List<String> seen = new ArrayList<>(scene.lines());
         member.engine().afterRestore();
         assertAdmittedSoon(member);
-        seen.addAll(lines());
+        seen.addAll(scene.lines());
         flush(member);
-        seen.addAll(lines());
+        seen.addAll(scene.lines());
         assertThat(seen).map(line -> line.split(" ", -1)[1]).hasSize(3).doesNotHaveDuplicates();
     }
 
@@ -258,7 +236,7 @@ class RollCallTest {
         scene.pass(SOON);
         assertThat(member.engine().rollCallObstacle()).isEmpty();
         failOver(member);
-        assertThat(isAdmitted(member)).isTrue();
+        assertThat(member.isAdmitted()).isTrue();
     }
 
     @ParameterizedTest
@@ -270,7 +248,7 @@ class RollCallTest {
         }
         OrderlyStop.begin(member.engine());
         scene.pass(1_500);
-        assertThat(lines()).hasSize(isWorking ? 1 : 0);
+        assertThat(scene.lines()).hasSize(isWorking ? 1 : 0);
     }
 
     @Test
@@ -284,15 +262,12 @@ class RollCallTest {
     }
 
     @Test
-    void admissionShortensNoWaitOfALeader() {
+    void admissionEndsTheWaitOfALeaderToo() {
         on(Kind.ADDRESS);
         Contender member = admitted();
         failOver(member);
-        holding(member).compete();
-        scene.pass(10_500);
-        assertThat(member.term()).isZero();
-        assertThat(member.engine().takeoverDelay().map(TakeoverDelay::cause)).contains(TakeoverCause.ROLL_CALL);
-        scene.pass(SOON);
+        member.compete();
+        scene.pass(100);
         assertThat(member.term()).isPositive();
     }
 
@@ -326,9 +301,10 @@ class RollCallTest {
     }
 
     @Test
-    void leaseWithoutItsKeyGoesOnAndItsReleaseEndsTheRollCall() {
+    void leaseThatCannotReclaimItsKeyGoesOnAndItsReleaseEndsTheRollCall() {
         Contender rival = admitted();
         Contender holder = holding(admitted());
+        holder.link(0).refuse(command -> command.verb() == Verb.RECLAIM);
         failOver(holder, rival);
         rival.acquire(MAX_TTL);
         scene.pass(1_500);
@@ -339,29 +315,33 @@ class RollCallTest {
         assertThat(rival.holds()).isTrue();
     }
 
-    /**
-     * A cost that the manual states. The lease without a key ends no sooner than the lines, so nobody can end the roll
-     * call.
-     */
+    /** The extension is under way when the member has not seen the new data yet. */
     @Test
-    void longLeaseWithoutItsKeyEndsOtherLeasesAndCostsTheFullWait() {
+    void keyThatNewDataLacksEndsNoLease() {
+        Contender holder = holding(admitted());
+        scene.server().flush();
+        holder.lease().extendAsync(MAX_TTL);
+        scene.pass(LONG);
+        assertThat(holder.holds()).isTrue();
+    }
+
+    @Test
+    void leaseThatTheReplicaMissedCostsNoOtherLeaseAndNoWait() {
         on(Kind.ADDRESS);
         Contender other = holding(admitted());
         Contender late = admitted();
         scene.group(0).demote();
-        late.link(0).check();
-        scene.pass(10);
         CompletionStage<Optional<Lease>> job =
                 late.engine().acquireAsync(late.engine().request("job").autoExtend(true));
         scene.pass(10);
-        assertThat(job).isCompletedWithValueMatching(Optional::isPresent);
         failOver(other, late);
 
-        assertWaits(other, 10_500);
-
-        assertThat(other.holds()).isFalse();
-        scene.pass(500);
         assertAdmittedSoon(other);
+
+        scene.pass(LONG);
+        assertThat(other.holds()).isTrue();
+        assertThat(job)
+                .isCompletedWithValueMatching(lease -> lease.orElseThrow().isValid());
     }
 
     @Test
@@ -411,7 +391,7 @@ class RollCallTest {
         assertWaits(member, 1_000);
         ghost("h2", "signed h");
         scene.pass(1_100);
-        assertThat(isAdmitted(member)).isTrue();
+        assertThat(member.isAdmitted()).isTrue();
     }
 
     @Test
@@ -433,17 +413,48 @@ class RollCallTest {
         assertWaits(member, 3_000);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"GUARDED", "CONFIRMED"})
-    void holderOfAnotherModeIsOutwaited(String mode) {
-        Contender holder = holding(scene.join(Takeover.valueOf(mode)));
+    @Test
+    void holderOfAnotherModeIsOutwaited() {
+        Contender holder = holding(scene.join(Takeover.GUARDED));
         Contender rival = admitted();
         leaveBehind(holder);
         failOver(rival);
         rival.acquire(MAX_TTL);
         scene.pass(7_000);
         assertThat(rival.holds()).isTrue();
-        assertThat(rival.engine().rollCallObstacle().orElseThrow()).containsIgnoringCase("takeover=" + mode);
+        assertThat(rival.engine().rollCallObstacle().orElseThrow()).contains("takeover=guarded");
+    }
+
+    /** Such a member of the previous release would sign after it has overtaken a holder (S-J7). */
+    @Test
+    void wordOfThePreviousRollCallStopsTheSigning() {
+        scene.group(0).traces(scene.server()).noteMode("rollcall", Duration.ofMinutes(1));
+        Contender member = admitted();
+        flush(member);
+        assertWaits(member, 3_000);
+    }
+
+    @Test
+    void manyMembersSkipAnUnchangedRollAndStillNoticeWhoComesAndGoes() {
+        scene = new FailoverScene(Kind.NEVER_MOVES, 1, new ShippedRoutes(new LuaData()));
+        List<Contender> members =
+                new ArrayList<>(Stream.generate(this::join).limit(17).toList());
+        scene.pass(SOON);
+        List<Long> stamps = new ArrayList<>();
+        members.getFirst()
+                .link(0)
+                .refuse(command -> !stamps.add(command.fences().getLast()));
+        scene.pass(4_000);
+        assertThat(stamps).filteredOn(stamp -> stamp != 0).hasSize(2);
+
+        members.removeLast().kill();
+        members.add(holding(admitted()));
+        scene.pass(6_000);
+        scene.server().forget();
+        scene.pass(SOON);
+
+        assertThat(members).allMatch(Contender::isAdmitted);
+        assertThat(members.getLast().holds()).isTrue();
     }
 
     /** A limit that the manual states. */
@@ -509,7 +520,7 @@ class RollCallTest {
     @Test
     void noProposalLiesBelowTheReportedTokens() {
         long top = scene.server().nowMillis() + 300;
-        call("g", "", top);
+        scene.callAs("g", "", top);
         Contender member = join().acquire(MAX_TTL);
         scene.pass(100);
         assertThat(member.lease().fencingToken()).isGreaterThanOrEqualTo(top * 1024);

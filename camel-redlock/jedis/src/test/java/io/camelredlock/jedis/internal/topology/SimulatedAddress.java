@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.core.model.Replication;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
@@ -9,6 +8,7 @@ import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelRoute;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.ModelTraces;
+import io.camelredlock.core.model.Replication;
 import io.camelredlock.core.spi.Incarnation;
 import io.camelredlock.core.spi.Mandate;
 import java.time.Duration;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Feeds {@link ProbeSchedule} and {@link AddressHistory} with what a client finds behind one address. A look-up may be
- * out of date by {@link ModelGroup#ADDRESS_LAG}.
+ * out of date by {@link ModelGroup#longestStaleness}.
  */
 final class SimulatedAddress implements ModelRoute {
 
@@ -68,7 +68,7 @@ final class SimulatedAddress implements ModelRoute {
     }
 
     private Optional<ModelServer> lookUp() {
-        long stale = Math.min(delays.applyAsLong(0), ModelGroup.ADDRESS_LAG.toNanos());
+        long stale = Math.min(delays.applyAsLong(0), group.longestStaleness().toNanos());
         if (stale < 0) {
             return Optional.empty();
         }

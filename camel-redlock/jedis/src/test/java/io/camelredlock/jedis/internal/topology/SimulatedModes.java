@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import io.camelredlock.core.model.Replication;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.Confirming;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelTraces;
+import io.camelredlock.core.model.Replication;
 import io.camelredlock.core.spi.Confirmation;
 import io.camelredlock.jedis.internal.data.PeerTakeoverModes;
 import java.time.Duration;
