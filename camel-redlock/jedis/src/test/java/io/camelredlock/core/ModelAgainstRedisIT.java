@@ -60,6 +60,13 @@ class ModelAgainstRedisIT {
         assertThat(sum(episodes, RandomSteps::renewed)).as("renewals").isGreaterThan(STEPS / 100);
     }
 
+    @Test
+    void theAnswersAreAlsoTheSameWithoutFencing(RedisNodes nodes) {
+        List<RandomSteps> episodes = compare(nodes.get(0), Scripts::of, STEPS / 10, false);
+
+        assertThat(sum(episodes, RandomSteps::granted)).as("grants").isGreaterThan(STEPS / 500);
+    }
+
     @Tag("thorough")
     @ParameterizedTest(name = "{0}: {1} -> {2}")
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
@@ -97,6 +104,9 @@ class ModelAgainstRedisIT {
             EXTEND  | meta.isRestored and unreleasedEnd > 0 | false
             ADOPT   | withoutEntry(entries, id, owners[j]) | entries
             INSPECT | math.max(unrecordedEnd, metas[j].grantEnd) | unrecordedEnd
+            RESUME  | meta.counter == fenceOf(j)        | true
+            RESUME  | (not owners[j] or metas[j].grantEnd + 2 >= now) | not owners[j]
+            RECLAIM | (owners[j] and 1 or 0)            | 0
             FORCE   | hasVanished(meta) and 0 or grantEnd | 0
             """)
     void aFaultInAScriptMakesTheAnswersDiffer(Verb verb, String right, String wrong, RedisNodes nodes) {
@@ -115,13 +125,18 @@ class ModelAgainstRedisIT {
     }
 
     private static List<RandomSteps> compare(RedisNode redis, Function<Verb, Scripts.Script> lua) {
+        return compare(redis, lua, STEPS, true);
+    }
+
+    private static List<RandomSteps> compare(
+            RedisNode redis, Function<Verb, Scripts.Script> lua, int allSteps, boolean hasFencing) {
         redis.command("SET", "cached", "value", "EX", "600");
         assertThat(redis.evict()).isPositive();
         List<RandomSteps> episodes = new ArrayList<>();
-        for (int done = 0; done < STEPS; done += STEPS_PER_EPISODE) {
+        for (int done = 0; done < allSteps; done += STEPS_PER_EPISODE) {
             redis.flush();
             long seed = SEED + done;
-            try (ModelAndRedis both = new ModelAndRedis(redis, lua)) {
+            try (ModelAndRedis both = new ModelAndRedis(redis, lua, hasFencing)) {
                 RandomSteps steps = new RandomSteps(both, new Random(seed));
                 episodes.add(steps);
                 steps.keepUnreleasedEnd("seed " + seed);

@@ -66,8 +66,13 @@ final class RandomSteps {
         BiConsumer<Verb, Integer> step =
                 (verb, client) -> ask(command(verb, List.of(name), List.of(TOKENS.get(client))), where);
         both.seal();
-        List<Command> first =
-                List.of(new Command(Verb.ACQUIRE, List.of(name), TOKENS.subList(0, 1), 5_000, List.of(0L), "renewer"));
+        List<Command> first = List.of(new Command(
+                Verb.ACQUIRE,
+                List.of(name),
+                TOKENS.subList(0, 1),
+                5_000,
+                both.hasFencing() ? List.of(0L) : List.of(),
+                "renewer"));
         ask(extensions(first, ask(first, false, where), 0, 45_000), true, where);
         both.deleteAll(name);
         step.accept(Verb.ACQUIRE, 1);
@@ -83,7 +88,8 @@ final class RandomSteps {
 
     /** Applies one step to both servers and compares their answers. */
     void next(String where) {
-        switch (random.nextInt(33)) {
+        switch (random.nextInt(35)) {
+            case 33, 34 -> doubt(where);
             case 31, 32 -> claim(where);
             case 29, 30 -> useNewName(where);
             case 28 -> changeSeal();
@@ -139,6 +145,37 @@ final class RandomSteps {
                 case 4 -> ask(command(Verb.RELEASE, name, lost), where);
                 case 5 -> fault();
                 default -> ask(command(Verb.ACQUIRE, name, tokens(Verb.ACQUIRE)), where);
+            }
+        }
+    }
+
+    /** The key of one client expires. It tries to take it back, while another attempts, mints or gives up. */
+    private void doubt(String where) {
+        List<Resource> name = List.of(resource());
+        List<Token> holder = TOKENS.subList(0, 1);
+        both.deleteAll(name.get(0));
+        List<Long> fences = ask(command(Verb.ACQUIRE, name, holder), where).fences();
+        long fence = fences.isEmpty() ? 0 : fences.get(0);
+        for (int steps = 0; steps < 8; steps++) {
+            switch (random.nextInt(10)) {
+                case 0, 1 -> ask(command(Verb.ACQUIRE, name, TOKENS.subList(1, 2)), where);
+                case 2 -> ask(command(Verb.MINT, name, TOKENS.subList(1, 2)), where);
+                case 3 -> ask(command(Verb.RELEASE, name, tokens(Verb.RELEASE)), where);
+                case 4 -> ask(command(Verb.FORCE, name, List.of()), where);
+                case 5 -> both.delete(name.get(0));
+                case 6 -> fence -= fence == 0 ? 0 : 1024 * fault();
+                default -> {
+                    Verb verb = random.nextBoolean() ? Verb.RESUME : Verb.RECLAIM;
+                    ask(
+                            new Command(
+                                    verb,
+                                    name,
+                                    holder,
+                                    ttl(),
+                                    both.hasFencing() ? List.of(fence) : List.of(),
+                                    "doubter"),
+                            where);
+                }
             }
         }
     }
@@ -224,7 +261,12 @@ final class RandomSteps {
         long ttl = ttl();
         List<Command> commands = IntStream.range(0, LOCKS.size())
                 .mapToObj(i -> new Command(
-                        Verb.ACQUIRE, List.of(LOCKS.get(i)), List.of(TOKENS.get(i)), ttl, List.of(number()), "renewer"))
+                        Verb.ACQUIRE,
+                        List.of(LOCKS.get(i)),
+                        List.of(TOKENS.get(i)),
+                        ttl,
+                        both.hasFencing() ? List.of(number()) : List.of(),
+                        "renewer"))
                 .toList();
         List<Command> extensions = extensions(commands, ask(commands, false, where), fault(), ttl());
         List<Command> renewals = extensions(extensions, ask(extensions, false, where), fault(), ttl());
@@ -277,7 +319,8 @@ final class RandomSteps {
 
     private Command command(Verb verb, List<Resource> resources, List<Token> tokens) {
         List<Long> numbers = resources.stream().map(each -> number()).toList();
-        boolean isNumbered = verb == Verb.CLAIM || (NodeTrust.reliesOnKeptGrants(verb) && verb != Verb.VERIFY);
+        boolean isNumbered = both.hasFencing()
+                && (verb == Verb.CLAIM || (NodeTrust.reliesOnKeptGrants(verb) && verb != Verb.VERIFY));
         return new Command(
                 verb, resources, tokens, ttl(), isNumbered ? numbers : List.of(), "member-" + random.nextInt(3));
     }

@@ -19,8 +19,8 @@ enum Mutant {
     VALIDITY_FROM_THE_REPLY(
             "ExtensionRound", "limit(deadline,", "limit(lease.startExtension(lease.validity()),", "CLASSIC"),
     SHORTER_TTL_COUNTS_WHEN_ANSWERED(
-            "LeaseState", "deadline = reachable;", "", "LeaseTest#aShorterTtlTakesEffectAtOnce"),
-    LATE_SUCCESS_REVIVES("ExtensionRound", "!lease.isValid()", "lease.hasEnded()", "CLASSIC"),
+            "LeaseState", "moveDeadline(reachable);", "", "LeaseTest#aShorterTtlTakesEffectAtOnce"),
+    LATE_SUCCESS_REVIVES("ExtensionRound", "phase = lease.phase();", "phase = lease.lastPhase();", "CLASSIC"),
     RELEASE_STOPS_AT_A_QUORUM(
             "Releaser",
             "if (!keysOnNodes.wasIssued(node)) {",
@@ -34,8 +34,8 @@ enum Mutant {
             "STRICT"),
     NO_CONFIRMING_ROUND(
             "TakeoverWait",
-            "lease.mint(this::isConfirmed)",
-            "CompletableFuture.completedFuture(Optional.of(lease.state().fences()))",
+            "lease.mint()",
+            "CompletableFuture.completedFuture(Optional.of(List.of(1L)))",
             "TakeoverTest#theTokenIsMintedAfterTheWait"),
     WAIT_RETRIES_FOR_EVER(
             "TakeoverWait",
@@ -98,8 +98,8 @@ enum Mutant {
     ANY_WALL_CLOCK_BELIEVED("ModelScript", "Math.min(proposal, (now + slack) * 1024 + 1023)", "proposal", "STRICT"),
     TWO_REASONS_FOR_ONE_END(
             "LeaseState",
-            "if (loss.compareAndSet(null, why)) {",
-            "if (loss.get() == null) {\n            loss.set(why);",
+            "!phase.compareAndSet(from, to)",
+            "phase.getAndSet(to) == null",
             "InterleavingTest#aReleaseAndAnExpiryAgreeOnOneReason"),
     TWO_THREADS_IN_ONE_SERIAL(
             "InlineSerialExecutor",
@@ -128,8 +128,8 @@ enum Mutant {
             "HeldLease", "counted.get(node)", "node >= 0", "AcquireAttemptTest#onlyCountedNodesAreRaisedAfterTheWait"),
     TOO_LATE_AFTER_THE_RAISE(
             "GrantedNodes",
-            "if (isTooLate() || leases",
-            "if (held || leases",
+            "fences) { if (isTooLate() ||",
+            "fences) { if (held ||",
             "AcquireAttemptTest#aPauseDuringTheRaiseFailsTheAttempt"),
     LAST_SECOND_OF_A_VANISHED_KEY_IGNORED(
             "ModelScript",

@@ -11,7 +11,7 @@ class MutantsTest extends MutationTesting {
     protected Stream<Mutation> mutations() {
         return Stream.concat(
                 Stream.of(Mutant.values()).map(Mutant::mutation),
-                Stream.of(WaitMutants.UNSAFE, WaitMutants.SLOW, MarkMutants.ALL, WorkMutants.ALL)
+                Stream.of(WaitMutants.UNSAFE, WaitMutants.SLOW, MarkMutants.ALL, WorkMutants.ALL, DoubtMutants.ALL)
                         .flatMap(List::stream));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.model.ServerData;
@@ -83,12 +84,14 @@ class AddressScheduleTest {
     void leftoverFingerprintHidesNoReturn(boolean readsNotes) {
         FailoverScene scene = new FailoverScene(Kind.ADDRESS, 1);
         for (int seconds : readsNotes ? List.of(10, 20, 10) : List.of(20, 10)) {
-            Contender earlier = scene.join(RedlockOptions.builder().ttl(Duration.ofSeconds(seconds)));
+            Contender earlier = scene.join(
+                    RedlockOptions.builder().takeover(Takeover.GUARDED).ttl(Duration.ofSeconds(seconds)));
             scene.pass(100);
             earlier.kill();
         }
         scene.failOver(0);
-        Contender holder = scene.join(RedlockOptions.builder()).acquire(Duration.ofSeconds(10));
+        Contender holder =
+                scene.join(RedlockOptions.builder().takeover(Takeover.GUARDED)).acquire(Duration.ofSeconds(10));
         takesOver(scene, holder, 45_000);
         holder.hearsOnly();
 
@@ -96,7 +99,10 @@ class AddressScheduleTest {
 
         assertThat(scene.group(0).traces(scene.server()).fingerprintLeftMillis())
                 .isPositive();
-        takesOver(scene, scene.join(RedlockOptions.builder()).acquire(Duration.ofSeconds(10)), 45_000);
+        takesOver(
+                scene,
+                scene.join(RedlockOptions.builder().takeover(Takeover.GUARDED)).acquire(Duration.ofSeconds(10)),
+                45_000);
     }
 
     /**

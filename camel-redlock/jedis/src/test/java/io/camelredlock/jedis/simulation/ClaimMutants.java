@@ -113,8 +113,8 @@ final class ClaimMutants {
             new Mutation(
                     "S-X5 only the nodes keep the own member out",
                     "GrantedNodes",
-                    "|| leases.claims().keepOut(request)",
-                    "",
+                    "return leases.keepsOut(request);",
+                    "return false;",
                     "ClaimRulesTest#otherCallerOfTheMemberWaitsBeforeTheClaimArrives"),
             new Mutation(
                     "S-X6 a claim outlasts maxHold",

@@ -135,7 +135,8 @@ class KeptTermTest {
 
         moveLeader();
 
-        assertTermLasts();
+        scene.pass(LONG);
+        assertThat(leader.term()).isPositive();
     }
 
     @ParameterizedTest

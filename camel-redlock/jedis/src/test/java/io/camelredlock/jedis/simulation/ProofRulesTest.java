@@ -137,6 +137,6 @@ class ProofRulesTest {
         run(Verb.ACQUIRE, RIVAL, 0);
         assertThat(holder(Verb.RECLAIM)).isEqualTo(Outcome.LOST);
 
-        assertThat(run(Verb.RECLAIM, HOLDER, fence + 1).outcome()).isEqualTo(Outcome.OK);
+        assertThat(run(Verb.RECLAIM, HOLDER, fence + 1).fences()).containsExactly(fence + 1);
     }
 }

@@ -126,11 +126,12 @@ class ReclaimScheduleTest {
     @Test
     void memberSignsOnlyAfterItsLeaseInDoubtHasReclaimed() {
         beginWork();
-        worker.link(0).refuse(command -> command.verb() != Verb.ROLL);
-        pass(1_200, worker, rival);
+        worker.link(0).refuse(command -> true);
+        pass(1_200, rival);
         assertThat(worker.isInDoubt()).isTrue();
 
         scene.server().forget();
+        worker.link(0).refuse(command -> command.verb() != Verb.ROLL);
 
         pass(1_000, worker, rival);
         assertThat(rival.isAdmitted()).isFalse();

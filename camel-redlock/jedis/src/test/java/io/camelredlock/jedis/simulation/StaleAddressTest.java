@@ -84,6 +84,20 @@ class StaleAddressTest {
         assertThat(holder.isAdmitted()).isFalse();
     }
 
+    /** The promoted server has no replica until just before the second fail-over. */
+    @Test
+    void memberRemembersTheReplicaOfAnEarlierMaster() {
+        Contender holder = holder();
+        for (int event = 0; event < 2; event++) {
+            group().demote();
+            scene.failOver(0);
+            holder.checkMaster();
+            scene.pass(5_000);
+        }
+
+        assertThat(holder.holds()).isTrue();
+    }
+
     /** A limit that the manual states. */
     @Test
     void oldMasterThatSeemsToLackNoReplicaAdmitsASecondHolder() {
@@ -150,6 +164,6 @@ class StaleAddressTest {
     void endedProcessShortensNoWaitOnASuspectServer() {
         leaveLineOfEndedProcess(2);
 
-        assertThat(isNewcomerAdmittedAfter(AFTER_PROMOTION - 4_500)).isFalse();
+        assertThat(isNewcomerAdmittedAfter(66_000)).isFalse();
     }
 }

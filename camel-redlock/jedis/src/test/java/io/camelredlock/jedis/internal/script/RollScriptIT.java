@@ -47,6 +47,7 @@ final class RollScriptIT {
     private static final List<Resource> ROLL = List.of(new Resource(Resource.Space.MEMBERS, "roll"));
 
     private final SplittableRandom random = new SplittableRandom(1);
+    private long stamp;
 
     @Test
     void randomCallsGetTheSameAnswers(RedisNodes nodes) {
@@ -61,6 +62,10 @@ final class RollScriptIT {
             if not roll.ownNumber and                  | if false and
             score <= (request.removableUpTo[name] or 0) | request.removableUpTo[name]
             math.max(roll.top, score)                  | roll.top
+            keepsText and #roll.dropped == 1           | keepsText
+            keepsText and #roll.dropped == 1           | #roll.dropped == 1
+            scoreOf('stamp') == request.knownStamp     | true
+            number < request.callNumber + 0            | true
             """)
     void aFaultInTheScriptMakesTheAnswersDiffer(String right, String wrong, RedisNodes nodes) {
         assertDetected(right, wrong, script -> compare(nodes.get(0), script));
@@ -108,7 +113,7 @@ final class RollScriptIT {
                     Stream.of(marker, "own", "member waiting").map(Token::new).toList();
 
             Answer answer = session.ask(
-                            List.of(new Command(Verb.ROLL, ROLL, words, 0, List.of(1L, 0L, 0L), "member")), false)
+                            List.of(new Command(Verb.ROLL, ROLL, words, 0, List.of(1L, 0L, 0L, 0L), "member")), false)
                     .get(0);
 
             assertThat(answer.outcome()).isEqualTo(Outcome.OK);
@@ -154,14 +159,16 @@ final class RollScriptIT {
                 model.mark(model.check().incarnation(), "data" + data);
                 String marker = model.check().incarnation().marker();
                 redis.command("SET", "redlock-node:marker", marker);
-                for (int step = 0; step < 20; step++) {
+                for (int step = 0; step < 60; step++) {
                     List<Command> calls = List.of(call(marker, step), call(marker, step));
+                    List<Answer> modelled = calls.stream().map(model::execute).toList();
                     assertThat(session.ask(calls, false))
                             .map(RollScriptIT::gist)
-                            .isEqualTo(calls.stream()
-                                    .map(model::execute)
-                                    .map(RollScriptIT::gist)
-                                    .toList());
+                            .isEqualTo(modelled.stream().map(RollScriptIT::gist).toList());
+                    modelled.stream()
+                            .flatMap(answer -> answer.members().stream())
+                            .filter(entry -> entry.id().equals("stamp"))
+                            .forEach(entry -> stamp = entry.remainingMillis());
                 }
             }
         }
@@ -171,13 +178,14 @@ final class RollScriptIT {
         List<String> words = new ArrayList<>(List.of(
                 random.nextInt(8) == 0 ? "outdated" : marker,
                 name(),
-                random.nextInt(6) == 0 ? "" : "müller signed " + name()));
+                random.nextInt(6) == 0 ? "" : "müller signed n" + random.nextInt(6) / 5));
         List<Long> numbers = new ArrayList<>(
                 List.of(step + random.nextLong(1, 6), random.nextLong(1_000_000_000_000L), random.nextLong(2)));
-        if (random.nextBoolean()) {
+        if (random.nextInt(3) == 0) {
             words.add(name());
             numbers.add(step + 1L);
         }
+        numbers.add(random.nextBoolean() ? stamp : 0);
         return new Command(Verb.ROLL, ROLL, words.stream().map(Token::new).toList(), 0, numbers, "member");
     }
 
