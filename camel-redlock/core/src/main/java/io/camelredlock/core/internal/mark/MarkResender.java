@@ -35,15 +35,17 @@ public final class MarkResender {
     private final Timers timers;
     private final RedlockOptions options;
     private final UnwrittenMarks unwritten;
+    private final RepeatWindow window;
     private final Set<Pending> pending = Collections.synchronizedSet(new LinkedHashSet<>());
     private final AtomicBoolean isSendingAll = new AtomicBoolean();
     private volatile boolean isAllDue;
     private volatile boolean closed;
 
-    MarkResender(Timers timers, RedlockOptions options, UnwrittenMarks unwritten) {
+    MarkResender(Timers timers, RedlockOptions options, UnwrittenMarks unwritten, RepeatWindow window) {
         this.timers = timers;
         this.options = options;
         this.unwritten = unwritten;
+        this.window = window;
     }
 
     /** Keeps sending the mark. The result completes when the attempts end. */
@@ -123,13 +125,12 @@ public final class MarkResender {
             timers.after(Math.min(nanos, giveUpNanos - timers.nowNotAhead()), this::attempt);
         }
 
-        @SuppressWarnings("FutureReturnValueIgnored") // the next attempt follows whatever becomes of this one
         private void attempt() {
             if (timers.nowNotAhead() - giveUpNanos >= 0) {
                 giveUp("the nodes have not taken it for an hour");
             } else if (!end.isDone()) {
                 attemptAfter(options.extendPeriod().toNanos());
-                send();
+                window.offer(this::send, options.extendPeriod().toNanos(), () -> {});
             }
         }
 

@@ -25,6 +25,7 @@ public final class MarkRetries {
     private final RedlockOptions options;
     private final Set<Runnable> paused = Collections.synchronizedSet(new LinkedHashSet<>());
     private final UnwrittenMarks unwritten;
+    private final RepeatWindow window;
     private final MarkResender resender;
     private volatile boolean closed;
 
@@ -32,7 +33,8 @@ public final class MarkRetries {
         this.timers = timers;
         this.options = options;
         this.unwritten = new UnwrittenMarks(timers, options.longestMaxTtl());
-        this.resender = new MarkResender(timers, options, unwritten);
+        this.window = new RepeatWindow(timers);
+        this.resender = new MarkResender(timers, options, unwritten, window);
     }
 
     /** The marks of this member that the nodes may still lack. */
@@ -56,19 +58,25 @@ public final class MarkRetries {
     }
 
     /** Completes like the first round that has a quorum, or like the last one. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The result reports the outcome.
     public <T> CompletableFuture<T> within(Duration timeout, Supplier<CompletableFuture<T>> round) {
         CompletableFuture<T> result = new CompletableFuture<>();
         run(timers.nowNotAhead() + timeout.toNanos(), round, result);
         return result;
     }
 
-    /** Every round completes the same future, because a chain of futures would grow for as long as an outage lasts. */
-    private <T> void run(long giveUpNanos, Supplier<CompletableFuture<T>> round, CompletableFuture<T> result) {
+    /**
+     * Starts one round, and returns it. Every round completes the same future, because a chain of futures would grow
+     * for as long as an outage lasts.
+     */
+    private <T> CompletableFuture<T> run(
+            long giveUpNanos, Supplier<CompletableFuture<T>> round, CompletableFuture<T> result) {
         if (closed) {
             result.completeExceptionally(new RedlockClosedException());
-            return;
+            return result;
         }
-        FailureGuard.whenDone(round.get(), (value, failure) -> {
+        CompletableFuture<T> started = round.get();
+        FailureGuard.whenDone(started, (value, failure) -> {
             if (failure == null) {
                 result.complete(value);
                 return;
@@ -76,13 +84,19 @@ public final class MarkRetries {
             boolean isRepeated = false;
             try {
                 isRepeated = Waiting.cause(failure) instanceof QuorumUnreachableException
-                        && pause(giveUpNanos, () -> run(giveUpNanos, round, result));
+                        && pause(
+                                giveUpNanos,
+                                () -> window.offer(
+                                        () -> run(giveUpNanos, round, result),
+                                        giveUpNanos - timers.nowNotAhead(),
+                                        () -> result.completeExceptionally(failure)));
             } finally {
                 if (!isRepeated) {
                     result.completeExceptionally(failure);
                 }
             }
         });
+        return started;
     }
 
     /** Schedules the next round, and returns false if no time is left for one. */
@@ -112,6 +126,7 @@ public final class MarkRetries {
         closed = true;
         List.copyOf(paused).forEach(this::resume);
         resender.close();
+        window.close();
         return CompletableFuture.completedFuture(null);
     }
 }
