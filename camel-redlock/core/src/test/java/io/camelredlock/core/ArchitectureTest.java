@@ -36,6 +36,9 @@ final class ArchitectureTest {
     static final ArchRule CLASSES_ARE_FINAL = HouseRules.CLASSES_ARE_FINAL_UNLESS_MEANT_AS_A_BASE;
 
     @ArchTest
+    static final ArchRule BOOKKEEPING_ENDS_NO_DOUBT = HouseRules.ONLY_A_GETTER_ASKS_A_GETTER;
+
+    @ArchTest
     static final ArchRule FOLDERS_DEPEND_ONE_WAY = HouseRules.foldersDependOneWay(ROOT, LOWEST_FIRST);
 
     @ArchTest

@@ -32,6 +32,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.core.spi.Waiting;
 import java.util.HashSet;
 import java.util.List;
@@ -128,7 +129,28 @@ public final class HouseRules {
             .should(useNoInternalFolderOfAnotherModule())
             .allowEmptyShould(true);
 
+    /** A getter ends a doubt, so bookkeeping that asked one would fail the work that it observes. */
+    public static final ArchRule ONLY_A_GETTER_ASKS_A_GETTER = noClasses()
+            .that()
+            .doNotHaveSimpleName("ForeignLeaseWatch")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "asks a getter that is meant for users. Use LeaseWatch",
+                    access -> endsDoubt(access.getTargetOwner(), access.getName())
+                            && !endsDoubt(
+                                    access.getOriginOwner(), access.getOrigin().getName())));
+
     private HouseRules() {}
+
+    private static boolean endsDoubt(JavaClass owner, String method) {
+        return switch (method) {
+            case "isValid", "remaining", "addListener", "verify", "verifyAsync" -> owner.isAssignableTo(Lease.class);
+            case "loss" -> owner.isAssignableTo(Lease.class) || owner.isAssignableTo(JobRun.class);
+            case "isAborted", "cause", "onAbort" -> owner.isAssignableTo(AbortSignal.class);
+            case "isLost" -> owner.getSimpleName().matches("Current(Lock|Tick)");
+            default -> false;
+        };
+    }
 
     /** No classes of different packages may depend on each other, directly or through others; see {@link Rings}. */
     public static ArchCondition<JavaClass> formNoRing() {

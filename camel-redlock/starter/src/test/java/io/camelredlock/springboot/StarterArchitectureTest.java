@@ -34,6 +34,11 @@ final class StarterArchitectureTest {
     }
 
     @Test
+    void bookkeepingEndsNoDoubt() {
+        HouseRules.ONLY_A_GETTER_ASKS_A_GETTER.check(CLASSES);
+    }
+
+    @Test
     void classesFormNoRing() {
         classes().should(HouseRules.formNoRing()).check(CLASSES);
     }
