@@ -64,8 +64,7 @@ final class LossDuringFlushIT {
             BoxOffice.until(() -> !office.database
                     .queryForList("select 1 from information_schema.sessions where blocker_id is not null")
                     .isEmpty());
-            office.redlock.beforeCheckpoint();
-            office.redlock.afterRestore();
+            Shop.loseLocks(office.redlock);
             shop.loseLocks();
             report.rollback();
             return call;

@@ -10,6 +10,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.Work;
 import io.camelredlock.core.recipes.Once;
 import io.camelredlock.jedis.JedisOptions;
@@ -247,8 +248,15 @@ final class Shop implements AutoCloseable {
 
     /** Ends every lease of the application at once. */
     void loseLocks() {
-        redlock.beforeCheckpoint();
-        redlock.afterRestore();
+        loseLocks(redlock);
+    }
+
+    /** After a restore the member is new to the roll call, so this waits until it gets locks again. */
+    static void loseLocks(Redlock engine) {
+        engine.beforeCheckpoint();
+        engine.afterRestore();
+        soon().until(() ->
+                engine.takeoverDelay().filter(TakeoverDelay::everyLock).isEmpty());
     }
 
     @Override
