@@ -116,7 +116,7 @@ final class LeaseScenes {
     }
 
     private static TickEntry enterTick(Redlock redlock, Lease lease) {
-        return redlock.threadLocks().enterTick(lease, new TickPatience("job", () -> Duration.ZERO, () -> true));
+        return redlock.threadLocks().enterTick(lease, new TickPatience("job", () -> Duration.ZERO, () -> true, false));
     }
 
     static Runnable extensionAndRelease(Interleavings threads) {

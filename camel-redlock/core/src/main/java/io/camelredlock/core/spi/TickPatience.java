@@ -16,8 +16,9 @@ import org.slf4j.LoggerFactory;
  * @param job the name of the job
  * @param untilNextTick may ask the application's schedule, so it must stay off the engine's timer
  * @param isOver ends the wait early, because the job stops or has lost its lock; it must not block
+ * @param isRepeat whether an earlier run of the tick was cut off, so that the calls of this one sit out takeover waits
  */
-public record TickPatience(String job, Supplier<Duration> untilNextTick, BooleanSupplier isOver) {
+public record TickPatience(String job, Supplier<Duration> untilNextTick, BooleanSupplier isOver, boolean isRepeat) {
 
     private static final Logger LOG = LoggerFactory.getLogger(TickPatience.class);
     private static final Duration LONGEST = Duration.ofHours(1);

@@ -31,7 +31,23 @@ abstract class HourlyJobScene {
     enum Outage {
         EMPTY_RESTART,
         LONG_RESTART,
-        HANG
+        /** Outlasts a doubt. */
+        HANG,
+        /** Leaves a lease in doubt, after which it goes on. */
+        SHORT_HANG;
+
+        boolean isHang() {
+            return this == HANG || this == SHORT_HANG;
+        }
+
+        Duration length() {
+            return Duration.ofSeconds(
+                    switch (this) {
+                        case EMPTY_RESTART -> 1;
+                        case LONG_RESTART, SHORT_HANG -> 12;
+                        case HANG -> 42;
+                    });
+        }
     }
 
     final List<Event> events = new ArrayList<>();
@@ -42,14 +58,14 @@ abstract class HourlyJobScene {
         List<ModelNode> links = cluster.servers().stream()
                 .flatMap(server -> server.links().stream())
                 .toList();
-        links.forEach(outage == Outage.HANG ? ModelNode::freeze : link -> link.down(true));
-        cluster.pass(outage == Outage.EMPTY_RESTART ? SECOND : Duration.ofSeconds(12));
-        if (outage != Outage.HANG) {
+        links.forEach(outage.isHang() ? ModelNode::freeze : link -> link.down(true));
+        cluster.pass(outage.length());
+        if (!outage.isHang()) {
             cluster.servers().forEach(outage == Outage.EMPTY_RESTART ? ModelServer::forget : ModelServer::restart);
         }
         // The worker returns last, so that the others get the lock first.
         for (int index = links.size() - 1; index >= 0; index--) {
-            if (outage == Outage.HANG) {
+            if (outage.isHang()) {
                 links.get(index).thaw();
             } else {
                 links.get(index).down(false);

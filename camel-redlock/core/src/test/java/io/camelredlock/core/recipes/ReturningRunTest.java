@@ -3,18 +3,21 @@ package io.camelredlock.core.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.recipes.JobStatus.Event;
 import io.camelredlock.core.recipes.JobStatus.Outcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A task returns after an outage has ended its lease. Its tick is done, unless it may have left work undone. */
+/** A task returns after an outage. Its tick is done, unless it may have left work undone. */
 @SuppressWarnings("FutureReturnValueIgnored") // The tasks swallow the failures of their calls.
 final class ReturningRunTest extends HourlyJobScene {
 
@@ -41,6 +44,7 @@ final class ReturningRunTest extends HourlyJobScene {
                 other.succeed();
             }
             play(Outage.LONG_RESTART);
+            cluster.pass(MINUTE);
             assertThat(run.peekLoss()).isPresent();
         });
         cluster.pass(MINUTE);
@@ -100,6 +104,48 @@ final class ReturningRunTest extends HourlyJobScene {
     }
 
     @Test
+    void aRunThatGoesOnAfterADoubtIsDoneAndKeepsOthersOut() {
+        Member other = new Member("other");
+
+        new Member("worker").work(List.of(other), run -> {
+            play(Outage.SHORT_HANG);
+            assertThat(run.watch().isInDoubt()).isTrue();
+            assertThat(run.peekLoss()).isEmpty();
+            cluster.pass(MINUTE);
+            run.assertLocked();
+        });
+        cluster.pass(MINUTE);
+
+        assertThat(other.hasBegun()).isFalse();
+        assertThat(events).containsExactly(Event.RAN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRunThatGoesOnIsRepeatedIfACallHasFailedOrItThrows(boolean swallows) {
+        Member worker = new Member("worker");
+
+        worker.job.run(tick, worker.threads::add, run -> {
+            if (swallows) {
+                worker.engine.acquireAsync(worker.engine.request("customer").timeout(SECOND));
+            }
+            play(Outage.SHORT_HANG);
+            cluster.pass(SECOND.multipliedBy(5));
+            run.assertLocked();
+            if (!swallows) {
+                throw new IllegalStateException("a call of another thread has failed");
+            }
+        });
+        cluster.pass(MINUTE);
+        worker.threads.remove().run();
+        cluster.pass(SECOND);
+        worker.work(List.of(), _ -> {});
+        cluster.pass(SECOND);
+
+        assertThat(events).containsExactly(Event.FAILED, Event.RAN);
+    }
+
+    @Test
     void aCallThatHasEndedWellIsNoReasonToRepeat() {
         Member worker = new Member("worker");
 
@@ -118,8 +164,9 @@ final class ReturningRunTest extends HourlyJobScene {
      * A grant whose reply the outage has swallowed costs its name a takeover wait. A repeat that began within that wait
      * would fail the same call again, and then count as done.
      */
-    @Test
-    void theRepeatGetsTheLockWhoseGrantTheOutageHasSwallowed() {
+    @ParameterizedTest
+    @CsvSource({"0, true", "1000, true", "0, false", "1000, false"})
+    void theRepeatGetsTheLockWhoseGrantTheOutageHasSwallowed(long timeoutMillis, boolean isPermit) {
         Member worker = new Member("worker");
         LeaseRequest customer = worker.engine.request("customer").timeout(SECOND);
         worker.work(List.of(), _ -> {
@@ -135,10 +182,13 @@ final class ReturningRunTest extends HourlyJobScene {
         });
         cluster.pass(SECOND);
 
-        worker.work(
-                List.of(),
-                _ -> assertThat(cluster.await(worker.engine.acquireAsync(customer), MINUTE))
-                        .isPresent());
+        LeaseRequest again = customer.timeout(Duration.ofMillis(timeoutMillis));
+        worker.work(List.of(), _ -> {
+            CompletableFuture<Optional<Lease>> call = isPermit
+                    ? new Permits(worker.engine, 1).acquireAsync(again, Runnable::run)
+                    : worker.engine.acquireAsync(again);
+            assertThat(cluster.await(call, MINUTE)).isPresent();
+        });
         cluster.pass(MINUTE);
 
         assertThat(events).containsExactly(Event.FAILED, Event.RAN);

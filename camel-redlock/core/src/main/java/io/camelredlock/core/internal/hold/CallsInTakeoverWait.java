@@ -13,16 +13,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides what a takeover wait means for a blocking call. A call from the route of a queue sits the wait out, as a step
- * does, because the queue would give its message up. Any other call fails at its timeout. Thread-safe.
+ * Decides what a takeover wait means for a call. A blocking call from the route of a queue sits the wait out, as a step
+ * does, because the queue would give its message up. So does any call from the repeat of a job. All others fail at
+ * their timeout. Thread-safe.
  *
  * @param delay returns the takeover wait that the engine knows of
  * @param isOfQueue whether this thread works for the route of a queue
+ * @param isOfRepeat whether this thread repeats a tick
  */
-record CallsInTakeoverWait(Ticker ticker, Supplier<Optional<TakeoverDelay>> delay, BooleanSupplier isOfQueue) {
+record CallsInTakeoverWait(
+        Ticker ticker, Supplier<Optional<TakeoverDelay>> delay, BooleanSupplier isOfQueue, BooleanSupplier isOfRepeat) {
 
     /** A step is held back no longer either. */
     private static final Duration LONGEST = Duration.ofHours(1);
+
+    /** An attempt sits out only a wait that is shorter than its timeout. */
+    private static final Duration MARGIN = Duration.ofSeconds(1);
 
     private static final String ADVICE = " If a message listener has made this call, it needs the error handler from"
             + " the manual's page reference/starter.md, or it may skip the message.";
@@ -30,10 +36,27 @@ record CallsInTakeoverWait(Ticker ticker, Supplier<Optional<TakeoverDelay>> dela
     Optional<Lease> acquire(LeaseRequest request, ThreadLocks.Acquisition acquisition) throws InterruptedException {
         boolean hasLimit = !request.timeout().isZero() && request.timeout().compareTo(LeaseRequest.FOREVER) < 0;
         try {
-            return hasLimit && isOfQueue.getAsBoolean() ? sitOut(request, acquisition) : acquisition.run(request);
+            return hasLimit && isOfQueue.getAsBoolean()
+                    ? sitOut(request, acquisition)
+                    : acquisition.run(inRepeat(request));
         } catch (TakeoverPendingException pending) {
             throw new TakeoverPendingException(pending.getMessage() + ADVICE, pending.remaining(), pending.votes());
         }
+    }
+
+    /**
+     * Adds the known wait to the timeout, if this thread repeats a tick. The outage that has cut the run off may have
+     * swallowed a grant, which costs that name a takeover wait. The repeat would fail the same call again, and count as
+     * done. A call without a timeout still makes only one attempt.
+     */
+    LeaseRequest inRepeat(LeaseRequest request) {
+        if (!isOfRepeat.getAsBoolean() || request.timeout().compareTo(LeaseRequest.FOREVER) >= 0) {
+            return request;
+        }
+        return delay.get()
+                .map(wait -> request.retryCount(request.timeout().isZero() ? 0 : request.retryCount())
+                        .timeout(request.timeout().plus(wait.remaining()).plus(MARGIN)))
+                .orElse(request);
     }
 
     /** Adds the wait to the timeout, and asks again if it was longer than the engine knew. */
