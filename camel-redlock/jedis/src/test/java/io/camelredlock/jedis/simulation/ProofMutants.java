@@ -93,6 +93,12 @@ final class ProofMutants {
                     "",
                     "ReclaimScheduleTest#callAfterTheDeadlineForfeitsTheRightToMove"),
             new Mutation(
+                    "S-J4 an attempt mints on data that its member does not know",
+                    "acquire.lua",
+                    "onlyMarker ~= marker",
+                    "false",
+                    "ReclaimScheduleTest#anAttemptThatMeetsAFlushFirstCostsNoWork"),
+            new Mutation(
                     "S-J4 a late reclaim follows a later lease",
                     "reclaim.lua",
                     "lead >= (owners[j] and 1 or 0)",

@@ -106,6 +106,18 @@ class ReclaimScheduleTest {
     }
 
     @Test
+    void anAttemptThatMeetsAFlushFirstCostsNoWork() {
+        beginWork();
+
+        scene.server().flush();
+        rival.acquire(TTL);
+        scene.pass(10);
+        pass(LONG, worker, rival);
+
+        assertThat(worker.holds()).isTrue();
+    }
+
+    @Test
     void keyOfAnEarlierLeaseCostsNoWork() {
         pass(300, worker, rival);
         rival.acquire(TTL);

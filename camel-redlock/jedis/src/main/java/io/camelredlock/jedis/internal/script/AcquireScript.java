@@ -5,6 +5,7 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Resource.Space;
 import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
 import io.camelredlock.core.spi.Command;
 import java.util.List;
 
@@ -19,6 +20,13 @@ final class AcquireScript extends GrantingScript {
 
     AcquireScript() {
         super("acquire");
+    }
+
+    @Override
+    List<Object> shared(List<Call> calls, RedlockOptions engine) {
+        List<Object> arguments = super.shared(calls, engine);
+        arguments.add(calls.getFirst().marker());
+        return arguments;
     }
 
     /**
