@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.TakeoverPendingException;
+import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisBackend;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;
@@ -48,6 +50,28 @@ final class OwnKeyPrefixIT {
 
                 assertThatNoException().isThrownBy(() -> acquire(redlock).close());
             }
+        }
+    }
+
+    /**
+     * After any other loss of the data, the engine would restore the keys of its leases. The delay gives it time for
+     * that.
+     */
+    @ParameterizedTest
+    @CsvSource({"depot:, true", "redlock:, true", "redlock:, false"})
+    void aLockThatATestHasKeptIsFreeInTheNext(String prefix, boolean autoExtend, RedisNodes nodes) throws Exception {
+        NodeLinks links = nodes.links();
+        JedisOptions options = on(links.addresses()).keyPrefix(prefix).build();
+        try (Redlock redlock = JedisRedlock.connect(options, RedlockOptions.defaults())) {
+            Lease kept = redlock.acquire(redlock.request("order").autoExtend(autoExtend))
+                    .orElseThrow();
+
+            nodes.recover();
+            links.delay(Duration.ofMillis(30));
+
+            acquire(redlock, "other").close(); // The engine now knows that Redis is empty.
+            assertThatThrownBy(() -> kept.extend(redlock.options().ttl())).isInstanceOf(LeaseLostException.class);
+            assertThatNoException().isThrownBy(() -> acquire(redlock).close());
         }
     }
 
@@ -112,8 +136,12 @@ final class OwnKeyPrefixIT {
 
     /** A few attempts cover a slow connection. A takeover wait lasts longer than the timeout, and fails the call. */
     private static Lease acquire(Redlock redlock) throws InterruptedException {
+        return acquire(redlock, "order");
+    }
+
+    private static Lease acquire(Redlock redlock, String name) throws InterruptedException {
         return redlock.acquire(
-                        redlock.request("order").timeout(Duration.ofSeconds(10)).retryCount(4))
+                        redlock.request(name).timeout(Duration.ofSeconds(10)).retryCount(4))
                 .orElseThrow();
     }
 }

@@ -126,11 +126,19 @@ final class BeanDrillRun {
             case CUT_OFF -> holder.links().cut();
             case REDIS_AWAY -> {
                 members.cutOffAll();
-                require(members.await(patience, held::hasLostItsLock), "The call still has its lock" + after(patience));
+                awaitLossOfLock(held);
                 members.reconnectAll();
             }
-            case REDIS_EMPTY -> members.restartRedisEmpty();
+            case REDIS_EMPTY -> {
+                members.killRedis();
+                awaitLossOfLock(held); // The call would keep its lock through a quick restart.
+                members.restartRedisEmpty();
+            }
         }
+    }
+
+    private void awaitLossOfLock(ObservedCall held) throws InterruptedException {
+        require(members.await(patience, held::hasLostItsLock), "The call still has its lock" + after(patience));
     }
 
     /**

@@ -240,7 +240,7 @@ public final class RedisNode {
     }
 
     /** Undoes all faults and empties the node, as if it had just been started. */
-    void recover() {
+    void recover(Runnable emptying) {
         if (proxy != null) {
             proxy.restore();
         }
@@ -250,19 +250,19 @@ public final class RedisNode {
         if (!isRunning()) {
             restartEmpty();
         }
-        emptyAndMark(MOST_FLUSHES);
+        emptyAndMark(emptying, MOST_FLUSHES);
     }
 
     /** A thawed node first executes its queued commands, so it may have to be emptied again. */
-    private void emptyAndMark(int attempts) {
-        flush();
+    private void emptyAndMark(Runnable emptying, int attempts) {
+        emptying.run();
         try {
             markKnownEmpty();
         } catch (IllegalStateException servedMeanwhile) {
             if (attempts == 1) {
                 throw servedMeanwhile;
             }
-            emptyAndMark(attempts - 1);
+            emptyAndMark(emptying, attempts - 1);
         }
     }
 

@@ -115,7 +115,7 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         if (shards != null) {
             shards.heal();
         }
-        prepareMasters(RedisNode::recover);
+        prepareMasters(node -> node.recover(() -> FreshNodes.empty(this, node, keyPrefixes)));
     }
 
     private void prepareMasters(Consumer<RedisNode> preparation) {

@@ -68,7 +68,12 @@ final class LeasesOnRoll {
 
     /** Whether an extension by this data may count. The lease's home proves itself by its fencing counter (S-J2). */
     boolean mayGoOnAt(Entry entry, Incarnation data) {
-        return isHome(entry, data) || !isPast(entry.movableUntil);
+        return isHome(entry, data) || mayMoveTo(entry, data);
+    }
+
+    /** No newcomer waits on data that is marked as known to be empty, as by the test kit, so it proves nothing. */
+    private boolean mayMoveTo(Entry entry, Incarnation data) {
+        return !isPast(entry.movableUntil) && !(data.isMarked() && data.markedMillis() == 0);
     }
 
     boolean isHome(Entry entry, Incarnation data) {
@@ -77,7 +82,7 @@ final class LeasesOnRoll {
 
     /** Whether the lease keeps the member from signing, because it has yet to appear on this new data. */
     boolean awaitsKeys(Entry entry, Incarnation data) {
-        return unmoved.contains(entry) && !isHome(entry, data) && !isPast(entry.movableUntil);
+        return unmoved.contains(entry) && !isHome(entry, data) && mayMoveTo(entry, data);
     }
 
     void hasKeys(Entry entry) {

@@ -147,8 +147,11 @@ public final class BeanCluster implements AutoCloseable {
         started.forEach(member -> member.links().heal());
     }
 
-    public void restartRedisEmpty() {
+    public void killRedis() {
         redis.get(0).kill();
+    }
+
+    public void restartRedisEmpty() {
         redis.get(0).restartEmpty();
     }
 

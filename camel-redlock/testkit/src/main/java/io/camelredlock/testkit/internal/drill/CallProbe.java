@@ -169,7 +169,10 @@ final class CallProbe {
         return result;
     }
 
-    /** Only peeks, because a job that has been told of its loss is repeated, even if it returns. */
+    /**
+     * Only watches, because a job that has been told of its loss is repeated, even if it returns. Like {@link
+     * #lossOfLock}, it ends a doubt, so that the held call loses its lock at the deadline.
+     */
     private static BooleanSupplier lossOfTick() {
         JobRun run = (JobRun) ((Optional<?>) askStarter("internal.job.CurrentJobCall", "run")).orElseThrow();
         return () -> {

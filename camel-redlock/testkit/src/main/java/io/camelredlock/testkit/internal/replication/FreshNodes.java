@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
 
@@ -54,6 +55,41 @@ public final class FreshNodes {
             if (earlier != null) {
                 earlier.marked().forEach(fresh::markAgain);
             }
+        }
+    }
+
+    /**
+     * Removes all keys of a master, and in the same step renews the markers that would follow. A living engine that
+     * found none would take that for a loss of data, and restore the locks that an earlier test has kept.
+     */
+    public static void empty(Object owner, RedisNode master, List<String> keyPrefixes) {
+        FreshNodes watched = WATCHED.get(owner);
+        Set<KeySpace> spaces = new HashSet<>(watched == null ? Set.of() : watched.marked());
+        keyPrefixes.forEach(prefix -> spaces.add(new KeySpace(prefix, 0)));
+        spaces.removeIf(keys -> !hasMarker(master, keys));
+        if (spaces.isEmpty()) {
+            master.flush();
+            return;
+        }
+        String marker = KnownEmpty.newMarker(master);
+        try (Jedis jedis = master.jedis()) {
+            jedis.sendCommand(Command.MULTI);
+            jedis.sendCommand(Command.FLUSHALL);
+            for (KeySpace keys : spaces) {
+                jedis.sendCommand(Command.SELECT, Integer.toString(keys.database()));
+                jedis.sendCommand(Command.SET, KnownEmpty.nodeKeys(keys.prefix()) + "marker", marker);
+            }
+            jedis.sendCommand(Command.EXEC);
+            jedis.scriptFlush();
+        }
+    }
+
+    private static boolean hasMarker(RedisNode master, KeySpace keys) {
+        try (Jedis jedis = master.jedis()) {
+            jedis.select(keys.database());
+            return jedis.exists(KnownEmpty.nodeKeys(keys.prefix()) + "marker");
+        } catch (JedisException noSuchDatabase) {
+            return false;
         }
     }
 

@@ -28,11 +28,7 @@ public final class KnownEmpty {
     public static void mark(Shards shards, List<String> keyPrefixes) {
         shards.shards().forEach(shard -> {
             RedisNode master = shards.master(shard);
-            String marker = "%016x:%s:%s:0"
-                    .formatted(
-                            ThreadLocalRandom.current().nextLong(),
-                            master.info("run_id"),
-                            master.info("master_replid"));
+            String marker = newMarker(master);
             String epoch = Long.toString(shards.epoch(shard));
             for (String tag : shards.tags(shard)) {
                 for (String prefix : keyPrefixes) {
@@ -41,6 +37,11 @@ public final class KnownEmpty {
                 }
             }
         });
+    }
+
+    static String newMarker(RedisNode master) {
+        return "%016x:%s:%s:0"
+                .formatted(ThreadLocalRandom.current().nextLong(), master.info("run_id"), master.info("master_replid"));
     }
 
     /** The start of the keys in which an engine with this key prefix describes a node. */
