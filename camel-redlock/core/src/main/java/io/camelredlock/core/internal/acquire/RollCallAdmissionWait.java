@@ -8,7 +8,6 @@ import io.camelredlock.core.internal.roll.RollCallOutlook;
 import io.camelredlock.core.internal.roll.RollCallSender;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.Votes;
-import io.camelredlock.core.internal.time.LeaseValidity;
 import io.camelredlock.core.internal.time.ResettableTimer;
 import io.camelredlock.core.spi.Vote;
 import java.util.List;
@@ -62,11 +61,14 @@ final class RollCallAdmissionWait {
         }
     }
 
-    /** Waits for the node's first answer. Even a caller whose timeout is zero gives it one {@code nodeTimeout}. */
+    /**
+     * Waits for the node's first answer for one {@code nodeTimeout}, as any attempt would. The caller's timeout and
+     * {@code retryCount} decide whether another attempt follows.
+     */
     private void awaitNode(long nowNanos) {
         long timeoutNanos = nodes.timeout().toNanos();
-        if (LeaseValidity.later(caller.giveUpNanos(), startNanos + timeoutNanos) - nowNanos > 0) {
-            next.set(nowNanos - startNanos < timeoutNanos ? timeoutNanos / 20 : timeoutNanos / 2, this::look);
+        if (nowNanos - startNanos < timeoutNanos) {
+            next.set(timeoutNanos / 20, this::look);
         } else {
             Vote silent = Votes.unanswered(nodes.name(0), rollCall.failure().orElse("no answer to the roll call"));
             refuse(Votes.none(1).with(0, silent), null);
