@@ -91,6 +91,10 @@ final class FallBack {
         return unawareLeftNanos(time.notAhead()) > 0;
     }
 
+    boolean waitsForNewData() {
+        return histories.newDataLeftNanos(0, time.notAhead()) > 0;
+    }
+
     /** Names an unusual cause of the wait; else empty. */
     String reason() {
         long nanos = time.notAhead() - check.lag().toNanos();

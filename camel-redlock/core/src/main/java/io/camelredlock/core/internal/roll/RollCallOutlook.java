@@ -16,8 +16,10 @@ import java.util.Optional;
  * @param fallBack how long locks wait if the roll call does not end
  * @param missing the members that have not reported
  * @param obstacle why this member takes part in no roll call, or cannot rely on the list of members; else empty
+ * @param isForVanished whether only the missing members cause the wait, and no loss of data
  */
-public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missing, String obstacle) {
+public record RollCallOutlook(
+        Phase phase, Duration fallBack, List<String> missing, String obstacle, boolean isForVanished) {
 
     /**
      * The least wait to report. Nobody knows when a running roll call ends, but the member has news of it within this
@@ -27,6 +29,11 @@ public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missi
 
     private static final String USUAL =
             " That is usual at the first start on a Redis, and after all members have crashed.";
+
+    private static final String WITHOUT_ROLL_CALL =
+            " With takeover=guarded, a free lock does not wait for a member that"
+                    + " has vanished. That mode suits short programs, instances that are frozen between requests, and a lone"
+                    + " member with a long ttl.";
 
     /** Tells a caller whether the member takes locks now. */
     public enum Phase {
@@ -43,7 +50,8 @@ public record RollCallOutlook(Phase phase, Duration fallBack, List<String> missi
     /** The wait of a member that takes no locks now. */
     public TakeoverDelay delay(String node) {
         String why = LogEscaping.of((missing.isEmpty() ? "" : " Missing: " + String.join(", ", missing) + ".")
-                + (obstacle.isEmpty() ? "" : " The reason: " + obstacle + "."));
+                        + (obstacle.isEmpty() ? "" : " The reason: " + obstacle + "."))
+                + (isForVanished ? WITHOUT_ROLL_CALL : "");
         String words = switch (phase) {
             case OPEN, UNANSWERED -> "new locks wait until Redis has entered this member in the roll call.";
             case RUNNING ->

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class RollCallOutlookTest {
 
     private static String message(List<String> missing, String obstacle) {
-        return new RollCallOutlook(Phase.FALLEN_BACK, Duration.ofSeconds(15), missing, obstacle)
+        return new RollCallOutlook(Phase.FALLEN_BACK, Duration.ofSeconds(15), missing, obstacle, false)
                 .delay("redis")
                 .message();
     }
