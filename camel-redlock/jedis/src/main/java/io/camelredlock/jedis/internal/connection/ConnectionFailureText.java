@@ -24,14 +24,17 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 public final class ConnectionFailureText {
 
+    /** The failure after which the next attempt may well succeed, as on a busy machine. */
+    public static final String NO_ANSWER = "no answer in time";
+
     private static final String CLOSED = "it closed the connection";
 
     /** Jedis' message for a reply that begins like a TLS alert. */
     private static final String TLS_ALERT = "Unknown reply: " + (char) 0x15;
 
     /** The ways in which one outage shows itself while a server goes down and stays away. */
-    private static final Pattern UNREACHABLE = Pattern.compile("(?i)" + CLOSED
-            + "|the connection broke|no answer in time|connection (refused|timed out)|no route to host");
+    private static final Pattern UNREACHABLE = Pattern.compile("(?i)" + CLOSED + "|the connection broke|" + NO_ANSWER
+            + "|connection (refused|timed out)|no route to host");
 
     private static final Pattern WRONG_NAME =
             Pattern.compile("No (subject alternative|name matching)|Illegal given domain name");
@@ -101,7 +104,7 @@ public final class ConnectionFailureText {
             return "TLS failed: " + message + certificateAdvice(io);
         }
         if (io instanceof SocketTimeoutException) {
-            return "no answer in time";
+            return NO_ANSWER;
         }
         if (io instanceof ConnectException || io instanceof NoRouteToHostException) {
             return message.strip();

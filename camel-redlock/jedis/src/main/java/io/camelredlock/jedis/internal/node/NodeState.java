@@ -3,6 +3,7 @@ package io.camelredlock.jedis.internal.node;
 
 import io.camelredlock.core.spi.Answer;
 import io.camelredlock.core.spi.Verb;
+import io.camelredlock.jedis.internal.connection.ConnectionFailureText;
 import java.util.Optional;
 
 /**
@@ -37,6 +38,11 @@ record NodeState(Phase phase, String reason) {
 
     boolean isVoting() {
         return phase == Phase.VOTING;
+    }
+
+    /** Whether the server, or the way to it, has turned the node away. Silence is no refusal. */
+    boolean isRefused() {
+        return phase != Phase.CONNECTING && !isVoting() && !reason.contains(ConnectionFailureText.NO_ANSWER);
     }
 
     /** The answer to a command that the node does not take. */

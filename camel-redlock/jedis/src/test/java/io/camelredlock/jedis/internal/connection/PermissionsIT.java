@@ -6,14 +6,19 @@ import static io.camelredlock.jedis.fixture.Conversation.extend;
 import static io.camelredlock.jedis.fixture.Conversation.inspect;
 import static io.camelredlock.jedis.fixture.Conversation.release;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.CapturedLog;
+import io.camelredlock.core.QuorumUnreachableException;
+import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.spi.Answer;
 import io.camelredlock.core.spi.Evidence;
 import io.camelredlock.core.spi.Outcome;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.SingleNodeFixture;
@@ -75,6 +80,25 @@ class PermissionsIT extends SingleNodeFixture {
 
         assertThat(answer.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(answer.reason()).contains("no permission").contains("evalsha");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-@sortedset", "-zadd", "-zrem", "-zrange"})
+    void aUserWithoutTheCommandsOfTheRollCallIsToldOfThemAndOfGuarded(String lack) {
+        redis.command("ACL", "SETUSER", "worker", "on", ">" + PASSWORD, "~*", "&*", "+@all", lack);
+        JedisOptions login = Engines.at(redis.address())
+                .username("worker")
+                .password(PASSWORD)
+                .build();
+        try (Redlock member = JedisRedlock.connect(login, RedlockOptions.defaults())) {
+            assertThatThrownBy(() -> member.tryAcquire("job"))
+                    .isInstanceOf(QuorumUnreachableException.class)
+                    .hasMessageContainingAll("zadd, zrem, zrange", "takeover=guarded");
+        }
+        try (Redlock guarded = JedisRedlock.connect(
+                login, RedlockOptions.builder().takeover(Takeover.GUARDED).build())) {
+            assertThat(Engines.hold(guarded, "job").isValid()).isTrue();
+        }
     }
 
     @Test

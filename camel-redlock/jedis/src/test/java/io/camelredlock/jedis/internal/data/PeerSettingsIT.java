@@ -59,6 +59,20 @@ final class PeerSettingsIT {
         }
     }
 
+    @Test
+    void theDefaultModeAcceptsGuardedAndIsNamedAsUsersWriteIt(RedisNodes nodes) {
+        String only = nodes.get(0).address();
+        Redlock usual = engines.connected(only, Engines.ttl(TTL));
+        Redlock guarded = engines.connected(only, Engines.ttl(TTL).takeover(Takeover.GUARDED));
+
+        awaitRemarks(guarded, "here guarded, elsewhere rollCall;");
+        Engines.await().until(() -> usual.rollCallObstacle().orElse("").contains("takeover=guarded"));
+        assertThat(usual.nodes().getFirst().remark()).isEmpty();
+
+        engines.connected(only, Engines.classic(TTL));
+        awaitRemarks(usual, "here rollCall, elsewhere classic;");
+    }
+
     /** The tests' engines set a {@code clusterId}. */
     @Test
     void aDifferentNodeListIsReported(RedisNodes nodes) {

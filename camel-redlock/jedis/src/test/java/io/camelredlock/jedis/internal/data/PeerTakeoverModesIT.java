@@ -19,7 +19,7 @@ import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Which refusals of the exchange of notes cost a leader its term in the next fail-over (S-Y3). */
+/** Which refusals of the exchange of notes spoil the next roll call (S-P4). */
 final class PeerTakeoverModesIT {
 
     @Test

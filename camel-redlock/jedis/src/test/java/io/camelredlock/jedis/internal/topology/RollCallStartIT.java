@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,9 +10,12 @@ import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.Takeover;
+import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -58,6 +62,37 @@ final class RollCallStartIT {
 
             assertThat(Thread.interrupted()).isTrue();
             assertThatThrownBy(() -> member.tryAcquire("free")).isInstanceOf(QuorumUnreachableException.class);
+        }
+    }
+
+    /** Three starts that each waited for an admission would take 9 s. */
+    @Test
+    void startDoesNotWaitForARedisThatRefusesTheMember() {
+        try (RedisNodes nodes = RedisNodes.start(2)) {
+            nodes.get(0).kill();
+            List<JedisOptionsBuilder> refused = List.of(
+                    Engines.at(nodes.get(0).address()),
+                    Engines.at(nodes.get(1).address()).username("nobody").password("wrong"));
+
+            for (JedisOptionsBuilder redis : refused) {
+                long start = System.nanoTime();
+                IntStream.range(0, 3).forEach(_ -> engines.connect(redis, RedlockOptions.builder()));
+                assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
+            }
+        }
+    }
+
+    @Test
+    void callerWithFewAttemptsDoesNotWaitItsWholeTimeoutForRedis() {
+        try (RedisNodes nodes = RedisNodes.start(1)) {
+            nodes.get(0).kill();
+            Redlock member = start(nodes);
+
+            assertThat(member.acquireAsync(
+                            member.request("free").timeout(Duration.ofHours(1)).retryCount(1)))
+                    .failsWithin(PATIENCE)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(QuorumUnreachableException.class);
         }
     }
 

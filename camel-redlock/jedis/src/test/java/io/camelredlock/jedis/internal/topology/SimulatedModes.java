@@ -49,7 +49,7 @@ final class SimulatedModes implements Confirming {
                     PeerTakeoverModes.word(
                             options.takeover(), options.takeover().hasRollCall()),
                     life);
-            modes.saw(notes.modes(), isArrival, notedNanos);
+            modes.saw(notes.modes(), notedNanos);
         }
     }
 
