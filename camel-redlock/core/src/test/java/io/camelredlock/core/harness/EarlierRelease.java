@@ -29,7 +29,7 @@ public record EarlierRelease(String version, String commit) {
 
     /** The members of this release must run beside today's. */
     public static final EarlierRelease PREVIOUS =
-            new EarlierRelease("0.14.0", "13a4fd1205492529501154c228f03b3d05abd542");
+            new EarlierRelease("0.15.0", "b02ecba1624fbccad44a242242e6ae41b04f6d83");
 
     /** The modules of the product, each with a class by which we find it on the class path. */
     private static final Map<String, String> MODULES = Map.of(
