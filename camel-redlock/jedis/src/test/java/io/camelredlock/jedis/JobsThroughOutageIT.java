@@ -281,10 +281,11 @@ final class JobsThroughOutageIT {
         assertThat(notes).filteredOn(note -> note.endsWith("begins")).hasSize(2);
     }
 
+    /** The question for the loss ends the doubt of the lease, which would otherwise go on after the restart. */
     private void restartEmpty(Member worker) {
         nodes.forEach(RedisNode::kill);
-        nodes.forEach(RedisNode::restartEmpty);
         await().until(() -> worker.lease().loss().isPresent());
+        nodes.forEach(RedisNode::restartEmpty);
     }
 
     /** A member with the job, behind links of its own. */

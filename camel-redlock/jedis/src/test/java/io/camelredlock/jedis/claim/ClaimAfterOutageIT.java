@@ -133,7 +133,7 @@ final class ClaimAfterOutageIT {
         };
     }
 
-    /** The preset needs {@code addressLag}, which has no default. The manual says 0 for an address that never moves. */
+    /** The manual says 0 for an address that never moves. */
     private static UnaryOperator<JedisOptionsBuilder> lagOf(Rivals rivals) {
         return redis -> redis.addressLag(Duration.ofSeconds(rivals.hasDefaults() ? 0 : 1));
     }
@@ -186,13 +186,15 @@ final class ClaimAfterOutageIT {
 
     private static void restartEmpty(Rivals rivals) {
         rivals.nodes.forEach(RedisNode::kill);
+        Engines.pass(rivals.ttl()); // A lease would go on through a quicker restart of one server.
         rivals.nodes.forEach(RedisNode::restartEmpty);
     }
 
     private static void restartTwice(Rivals rivals) {
         restartEmpty(rivals);
-        await().until(() -> rivals.nodes.get(0).get(key(LOCK)).orElse("").endsWith("!"));
-        restartEmpty(rivals);
+        await().until(() -> rivals.server().get(key(LOCK)).orElse("").endsWith("!"));
+        rivals.server().kill();
+        rivals.server().restartEmpty();
     }
 
     private static void restartLate(Rivals rivals) {
@@ -257,7 +259,11 @@ final class ClaimAfterOutageIT {
     private static void asReleasedUser(Rivals rivals) throws Exception {
         ReleasedAclUser.create(rivals.server());
         rivals.use(UnaryOperator.identity(), redis -> redis.username("worker").password("password"));
-        outlast(rivals, same -> same.server().flush());
+        outlast(rivals, same -> {
+            same.server().command("DEL", key(LOCK));
+            await().until(() -> same.server().get(key(LOCK)).orElse("").endsWith("!"));
+            same.server().flush();
+        });
         assertThat((List<?>) rivals.server().command("ACL", "LOG"))
                 .as("refused commands")
                 .isEmpty();

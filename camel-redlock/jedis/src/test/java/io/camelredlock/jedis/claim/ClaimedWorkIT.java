@@ -56,8 +56,8 @@ final class ClaimedWorkIT {
                 .add("a thread passes two claims at once", onOneServer(ClaimedWorkIT::twoClaims))
                 .add("a key stays in progress", onOneServer(ClaimedWorkIT::keyOfWork))
                 .add("a permit stays taken", onOneServer(ClaimedWorkIT::permit))
-                .add("a Lock claims only for a call under it", onOneServer(ClaimedWorkIT::callUnderLock))
-                .add("a Lock that is never unlocked prolongs no claim", onOneServer(ClaimedWorkIT::lockUnderCall))
+                .add("a Lock claims until its unlock, and a plain lease never", onOneServer(ClaimedWorkIT::lock))
+                .add("a Lock whose thread has ended prolongs no claim", onOneServer(ClaimedWorkIT::forgottenLock))
                 .add("an operator sees the claim and frees it", onOneServer(ClaimedWorkIT::free))
                 .add("a dead member keeps nobody out beyond a ttl", onOneServer(ClaimedWorkIT::death))
                 .add("a stop leaves the claim to expire", onOneServer(ClaimedWorkIT::stop))
@@ -66,8 +66,14 @@ final class ClaimedWorkIT {
     }
 
     private static void lose(Rivals rivals, LongWork work) {
-        rivals.server().flush();
-        work.awaitLoss();
+        restartEmptyAfter(rivals, work::awaitLoss);
+    }
+
+    /** A lease would go on through a restart that ends before its loss. */
+    private static void restartEmptyAfter(Rivals rivals, Runnable loss) {
+        rivals.server().kill();
+        loss.run();
+        rivals.server().restartEmpty();
     }
 
     private static <T> Future<T> elsewhere(Callable<T> call) {
@@ -158,37 +164,35 @@ final class ClaimedWorkIT {
         }
     }
 
-    private static void callUnderLock(Rivals rivals) throws Exception {
+    private static void lock(Rivals rivals) throws Exception {
         Redlock worker = rivals.member("worker");
         Redlock rival = rivals.member("rival");
-        worker.lock("prices").lock();
-        try (LongWork work = new LongWork(call -> {
-            worker.lock(LOCK).lock();
-            worker.use(patient(worker, LOCK), call);
-        })) {
-            CompletableFuture<Lease> waiter = waiter(rival);
-            lose(rivals, work);
+        Lease plain = worker.acquire(patient(worker, "prices")).orElseThrow();
+        worker.lock(LOCK).lock();
+        CompletableFuture<Lease> waiter = waiter(rival);
+        Lease locked = worker.admin().leases().stream()
+                .map(LeaseReport::lease)
+                .filter(lease -> !lease.equals(plain))
+                .findAny()
+                .orElseThrow();
+        restartEmptyAfter(rivals, () -> await().until(() -> !locked.isValid() && !plain.isValid()));
 
-            assertThat(get(rival.acquireAsync(patient(rival, "prices")))).isPresent();
-            work.assertKeepsOut(waiter, TTL);
-        }
+        assertThat(get(rival.acquireAsync(patient(rival, "prices")))).isPresent();
+        await().failFast(waiter::isDone).during(LONG).until(() -> true);
+        assertThatThrownBy(worker.lock(LOCK)::unlock).isInstanceOf(LeaseLostException.class);
+        assertThat(get(waiter).isValid()).isTrue();
     }
 
-    private static void lockUnderCall(Rivals rivals) throws Exception {
+    private static void forgottenLock(Rivals rivals) throws Exception {
         Redlock worker = rivals.member("worker");
-        try (LongWork pooledThread = LongWork.under(worker, "prices")) {
-            CompletableFuture<Lease> waiter = pooledThread.inside(() -> {
-                assertThatThrownBy(() -> worker.use(patient(worker, LOCK), (lease, signal) -> {
-                            worker.lock(LOCK).lock();
-                            rivals.server().flush();
-                            return awaitClaim(worker, STOCK, new CompletableFuture<>());
-                        }))
-                        .isInstanceOf(LeaseLostException.class);
-                return waiter(rivals.member("rival"));
-            });
+        get(elsewhere(() -> {
+            worker.lock(LOCK).lock();
+            Lease locked = worker.admin().leases().getFirst().lease();
+            restartEmptyAfter(rivals, () -> await().until(() -> !locked.isValid()));
+            return awaitClaim(worker, STOCK, new CompletableFuture<>());
+        }));
 
-            assertThat(get(waiter).isValid()).isTrue();
-        }
+        assertThat(get(waiter(rivals.member("rival"))).isValid()).isTrue();
     }
 
     private static void free(Rivals rivals) throws Exception {
@@ -265,7 +269,7 @@ final class ClaimedWorkIT {
         List<LeaderElection> all = List.of(former, follower, observer);
         await().until(() -> all.stream().allMatch(election -> election.leader().isPresent()));
 
-        rivals.server().flush();
+        restartEmptyAfter(rivals, () -> await().until(() -> !former.isLeader()));
 
         assertThat(awaitClaim(rival, Resource.leadership("orders"), new CompletableFuture<>())
                         .memberId())

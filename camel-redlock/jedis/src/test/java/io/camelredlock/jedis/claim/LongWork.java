@@ -79,6 +79,12 @@ public final class LongWork implements AutoCloseable {
         assertThat(lease().isValid()).isFalse();
     }
 
+    /** Ends the work, whose call must return. */
+    public void succeed() {
+        close();
+        assertThat(call).succeedsWithin(PATIENCE);
+    }
+
     /** Ends the work, whose caller must learn of the loss. */
     public void end() {
         close();

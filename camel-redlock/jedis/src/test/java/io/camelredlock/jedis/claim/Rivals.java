@@ -150,6 +150,7 @@ final class Rivals implements AutoCloseable {
     /** The rival waits throughout the outage, and gets the lock only when the work has ended. */
     static void assertWorkOutlasts(Redlock worker, Redlock rival, Runnable outage) throws Exception {
         try (LongWork work = LongWork.under(worker, LOCK)) {
+            work.lease().addListener((_, _) -> {}); // Work with a listener is lost at its deadline.
             CompletableFuture<Lease> waiter = waiter(rival);
 
             outage.run();

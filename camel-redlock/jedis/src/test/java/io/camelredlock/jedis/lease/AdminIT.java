@@ -104,7 +104,7 @@ class AdminIT {
     @Test
     void freeingRemovesAGrantThatWasHealedUnderAnotherToken() {
         Lease lease = Engines.hold(worker, "job");
-        Engines.awaitWhole(nodes, lease, Duration.ofSeconds(10));
+        Engines.awaitWhole(nodes, worker, lease, Duration.ofSeconds(10));
         nodes.get(0).command("DEL", Engines.key("job"));
         lease.extend(Duration.ofSeconds(10));
         await().until(() -> nodes.get(0).get(Engines.key("job")).isPresent());

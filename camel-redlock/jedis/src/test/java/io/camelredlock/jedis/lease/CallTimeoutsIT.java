@@ -160,7 +160,7 @@ final class CallTimeoutsIT {
         List<Lease> held = IntStream.range(0, 20)
                 .mapToObj(i -> Engines.hold(redlock, "held-" + i))
                 .toList();
-        held.forEach(lease -> Engines.awaitWhole(nodes.all().subList(0, 3), lease, Duration.ofSeconds(3)));
+        held.forEach(lease -> Engines.awaitWhole(nodes.all().subList(0, 3), redlock, lease, Duration.ofSeconds(3)));
         nodes.get(1).freeze();
 
         List<Future<Optional<Release>>> crowd = new ArrayList<>();

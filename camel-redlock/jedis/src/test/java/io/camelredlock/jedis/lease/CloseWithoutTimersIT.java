@@ -33,7 +33,7 @@ final class CloseWithoutTimersIT {
     private Redlock holding(RedisNodes nodes, CountedTimers timers) {
         Redlock redlock = Engines.connected(engines.connect(Engines.at(nodes.addresses()), Engines.ttl(TTL), timers));
         lease = Engines.hold(redlock, "orders");
-        Engines.awaitWhole(nodes, lease, TTL);
+        Engines.awaitWhole(nodes, redlock, lease, TTL);
         timers.close();
         return redlock;
     }

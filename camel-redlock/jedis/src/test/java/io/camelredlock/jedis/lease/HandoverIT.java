@@ -39,7 +39,7 @@ final class HandoverIT {
         Lease given = giver.acquireAsync(giver.request("orders", "invoices").autoExtend(true))
                 .join()
                 .orElseThrow();
-        Engines.awaitWhole(nodes, given, TTL);
+        Engines.awaitWhole(nodes, giver, given, TTL);
 
         String handover = given.handover(TTL);
         assertThat(given.release()).isEqualTo(Release.HANDED_OVER);
@@ -85,7 +85,7 @@ final class HandoverIT {
         Redlock giver = engines.connected(nodes, TTL);
         Redlock adopter = engines.connected(nodes, TTL);
         Lease given = Engines.hold(giver, "orders");
-        Engines.awaitWhole(nodes, given, TTL);
+        Engines.awaitWhole(nodes, giver, given, TTL);
         RedisNode late = nodes.get(2);
 
         late.freeze();

@@ -37,11 +37,14 @@ final class LostCopiesIT {
 
     private final List<Loss> losses = new CopyOnWriteArrayList<>();
 
+    private Redlock holder;
+
     /** A lease that counts on all nodes. */
     private Lease hold(RedisNodes nodes) {
-        Lease lease = Engines.hold(engines.connected(nodes, TTL), "orders");
+        holder = engines.connected(nodes, TTL);
+        Lease lease = Engines.hold(holder, "orders");
         lease.addListener((lost, loss) -> losses.add(loss));
-        Engines.awaitWhole(nodes, lease, TTL);
+        Engines.awaitWhole(nodes, holder, lease, TTL);
         return lease;
     }
 
@@ -58,7 +61,7 @@ final class LostCopiesIT {
 
             Engines.await().until(() -> node.pttl(KEY) > TTL.toMillis() / 2);
             assertThat(node.pttl(KEY)).isLessThanOrEqualTo(TTL.toMillis());
-            Engines.awaitWhole(nodes, lease, TTL);
+            Engines.awaitWhole(nodes, holder, lease, TTL);
         }
         Engines.await().during(TTL).until(lease::isValid);
         assertThat(losses).isEmpty();

@@ -40,8 +40,9 @@ final class VerifyAndForceIT {
 
     @Test
     void aLeaseIsConfirmedWhileAMinorityIsDown(RedisNodes nodes) {
-        Lease lease = Engines.hold(guarded(nodes), "orders");
-        Engines.awaitWhole(nodes, lease, TTL);
+        Redlock redlock = guarded(nodes);
+        Lease lease = Engines.hold(redlock, "orders");
+        Engines.awaitWhole(nodes, redlock, lease, TTL);
         nodes.get(2).freeze();
 
         assertThat(lease.verify().verdict()).isEqualTo(Verification.Verdict.HELD);
@@ -79,7 +80,7 @@ final class VerifyAndForceIT {
         Redlock redlock = guarded(nodes);
         Redlock operator = guarded(nodes);
         Lease lease = Engines.hold(redlock, "orders");
-        Engines.awaitWhole(nodes, lease, TTL);
+        Engines.awaitWhole(nodes, redlock, lease, TTL);
         nodes.get(2).freeze();
 
         ForcedRelease done = operator.forceRelease(ORDERS);

@@ -58,7 +58,11 @@ final class ClaimsBesideReleaseIT {
                     .password("password")
                     .build();
             try (Redlock current = JedisRedlock.connect(login, Engines.ttl(TTL).build())) {
-                steps.run(deployment, Engines.connected(current), deployment.released());
+                VersionedMember released = deployment.released();
+                // A member that has not yet heard of the other would take its leases along to the new data.
+                await().until(() ->
+                        nodes > 1 || current.rollCallObstacle().orElse("").contains("earlier release"));
+                steps.run(deployment, Engines.connected(current), released);
             } catch (Exception failed) {
                 throw new IllegalStateException(failed);
             }

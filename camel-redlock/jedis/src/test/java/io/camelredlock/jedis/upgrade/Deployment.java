@@ -43,7 +43,7 @@ final class Deployment implements AutoCloseable {
         return () -> {
             try (Deployment deployment =
                     new Deployment(servers.backend(RedisBackend.EMBEDDED).start())) {
-                deployment.createUsers();
+                ReleasedAclUser.createOnAll(deployment.nodes);
                 steps.accept(deployment);
             }
         };
@@ -104,15 +104,6 @@ final class Deployment implements AutoCloseable {
     public void close() {
         members.forEach(VersionedMember::close);
         nodes.close();
-    }
-
-    private void createUsers() {
-        boolean isReplicated = nodes.addresses().contains("://");
-        (isReplicated ? nodes.replication().servers() : nodes.all()).forEach(ReleasedAclUser::create);
-        if (isReplicated) {
-            int line = nodes.addresses().contains("sentinel") ? 2 : 3;
-            nodes.replication().witnesses().forEach(witness -> ReleasedAclUser.runAclLine(line, witness));
-        }
     }
 
     private String with(String... settings) {

@@ -96,7 +96,9 @@ final class PortableMember {
                 .map(Long::parseLong)
                 .map(Duration::ofMillis)
                 .ifPresent(nodes::addressLag);
-        Takeover takeover = Takeover.valueOf(settings.getOrDefault("takeover", "GUARDED"));
+        Takeover takeover = Optional.ofNullable(settings.get("takeover"))
+                .map(Takeover::valueOf)
+                .orElse(RedlockOptions.defaults().takeover());
         if ("default".equals(settings.get("ttl"))) {
             return JedisRedlock.connect(
                     nodes.build(), RedlockOptions.builder().takeover(takeover).build());

@@ -3,6 +3,7 @@ package io.camelredlock.jedis.upgrade;
 
 import io.camelredlock.core.harness.EarlierRelease;
 import io.camelredlock.testkit.RedisNode;
+import io.camelredlock.testkit.RedisNodes;
 import java.util.List;
 
 /** The ACL user of the previous release's manual, which must still suffice. A restart of a node removes the user. */
@@ -17,8 +18,26 @@ public final class ReleasedAclUser {
         runAclLine(1, node);
     }
 
+    /** Creates the user on all masters and replicas, and its counterpart on the Sentinels or cluster nodes. */
+    public static void createOnAll(RedisNodes nodes) {
+        servers(nodes).forEach(ReleasedAclUser::create);
+        if (isReplicated(nodes)) {
+            int line = nodes.addresses().contains("sentinel") ? 2 : 3;
+            nodes.replication().witnesses().forEach(witness -> runAclLine(line, witness));
+        }
+    }
+
+    /** Returns all masters and replicas. */
+    public static List<RedisNode> servers(RedisNodes nodes) {
+        return isReplicated(nodes) ? nodes.replication().servers() : nodes.all();
+    }
+
+    private static boolean isReplicated(RedisNodes nodes) {
+        return nodes.addresses().contains("://");
+    }
+
     /** Runs an {@code ACL SETUSER} command of the manual, counted from 1. Sentinels get the same login as the nodes. */
-    static void runAclLine(int number, RedisNode node) {
+    private static void runAclLine(int number, RedisNode node) {
         List<String> commands = EarlierRelease.PREVIOUS
                 .read("src-docs/redis/connect.md")
                 .lines()

@@ -39,13 +39,13 @@ final class FreshLookUpIT {
 
         public static void main(String[] arguments) throws IOException {
             pointTo("127.0.0.2");
-            assertThat(InetAddress.getByName(NAME).getHostAddress()).isEqualTo("127.0.0.2");
+            assertThat(InetAddress.getAllByName(NAME)[0].getHostAddress()).isEqualTo("127.0.0.2");
             assertThat(address(NAME)).isEqualTo("127.0.0.2");
 
             pointTo("127.0.0.3");
 
             Engines.await().until(() -> address(NAME).equals("127.0.0.3"));
-            assertThat(InetAddress.getByName(NAME).getHostAddress()).isEqualTo("127.0.0.2");
+            assertThat(InetAddress.getAllByName(NAME)[0].getHostAddress()).isEqualTo("127.0.0.2");
             assertThat(address("minds-case")).isEqualTo("127.0.0.4");
         }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A master gets a new replication id for reasons that leave its data alone (S-T2). */
 @Tag("servers")
 @Tag("thorough")
-final class BackupIT {
+public final class BackupIT {
 
     private static final Duration TTL = Duration.ofSeconds(60);
 
@@ -63,7 +63,7 @@ final class BackupIT {
     }
 
     /** Asks for a dump as {@code redis-cli --rdb} does. */
-    static void backUp(RedisNode node) throws IOException {
+    public static void backUp(RedisNode node) throws IOException {
         try (Socket socket = new Socket(node.host(), node.port())) {
             socket.setSoTimeout((int) PATIENCE.toMillis());
             socket.getOutputStream().write("SYNC\r\n".getBytes(StandardCharsets.US_ASCII));

@@ -44,7 +44,7 @@ final class CacheIT {
     }
 
     /**
-     * After one wait, neither a program that runs alone nor the successor of a leader waits for evictions (S-P9, S-Y7).
+     * After one wait, neither a program that runs alone nor the successor of a leader waits for evictions (S-P9).
      */
     private static void runWithRollCall(RedisNodes.Builder servers) {
         try (RedisNodes nodes = servers.start()) {

@@ -168,7 +168,7 @@ final class MixedTtlIT {
             Engines.hold(longer, "first").release();
         }
         Redlock back = engines.connected(redis.address(), ttl(5));
-        Redlock fixed = engines.connected(redis.address(), ttl(5).maxTtl(Duration.ofSeconds(5)));
+        Redlock fixed = engines.connect(Engines.at(redis.address()), ttl(5).maxTtl(Duration.ofSeconds(5)));
         assertThatThrownBy(() -> fixed.tryAcquire("second")).hasMessageContaining("maxTtl 6000 ms (here 5000 ms)");
 
         redis.command("PEXPIRE", CONFIG, "4000");

@@ -63,7 +63,7 @@ class FullMemoryIT {
     void aHeldLockIsExtendedAndReleased(RedisNodes nodes) {
         Redlock redlock = engines.connected(nodes, TTL);
         Lease lease = Engines.hold(redlock, "orders");
-        Engines.awaitWhole(nodes, lease, TTL);
+        Engines.awaitWhole(nodes, redlock, lease, TTL);
         fill(nodes.get(0));
         fill(nodes.get(1));
 

@@ -7,9 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
-import io.camelredlock.core.Takeover;
-import io.camelredlock.core.TakeoverCause;
-import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.jedis.upgrade.OwnershipLog;
 import io.camelredlock.jedis.upgrade.VersionedMember;
 import io.camelredlock.testkit.FaultProxy;
@@ -18,7 +15,6 @@ import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionFactory;
@@ -27,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Each fault hits a leader with {@code takeover=confirmed} and the default ttl (S-Y). {@link Members} fails a scenario
+ * Each fault hits a leader with the default options (S-P). {@link Members} fails a scenario
  * in which two lead at once. A term that has the same fencing token after a fault has never ended.
  */
 @Tag("slow")
@@ -61,7 +57,6 @@ class KeptTermIT {
                 .add("promotion after 4 s", behindAddress(pair -> pair.promoteAfter(RedisNode::kill, 4)))
                 .add("follower stays on the old master", behindAddress(Pair::followerStays))
                 .add("old master restarts empty", behindAddress(Pair::oldMasterRestartsEmpty))
-                .add("guarded member starts on the old master", behindAddress(Pair::guardedMemberStarts))
                 .add("leader cut off", behindAddress(Pair::leaderCutOff))
                 .add("leader stops", behindAddress(Pair::leaderStops))
                 .add("restart from RDB", () -> restart(true, "--appendonly", "no"))
@@ -70,13 +65,12 @@ class KeptTermIT {
                 .tests();
     }
 
-    private static RedlockOptionsBuilder confirmed() {
-        return RedlockOptions.builder().takeover(Takeover.ROLL_CALL);
+    private static RedlockOptionsBuilder usual() {
+        return RedlockOptions.builder();
     }
 
     private static RedlockOptionsBuilder longTtl() {
-        return confirmed()
-                .ttl(Duration.ofSeconds(20))
+        return usual().ttl(Duration.ofSeconds(20))
                 .extendPeriod(Duration.ofSeconds(1))
                 .stepDownMargin(Duration.ofSeconds(2));
     }
@@ -108,7 +102,7 @@ class KeptTermIT {
                         .failureTimeout(Duration.ofSeconds(30))
                         .start();
                 Members members = new Members()) {
-            long term = members.compete(2, on(nodes.addresses()), confirmed());
+            long term = members.compete(2, on(nodes.addresses()), usual());
             awaitExtension(nodes.get(0));
             if (isKilled) {
                 // The test decides for the Sentinels, because their own vote may split and then takes longer than a
@@ -124,10 +118,8 @@ class KeptTermIT {
     private static void leaderKilledBehindSentinel() {
         OwnershipLog log = new OwnershipLog();
         try (RedisNodes nodes = RedisNodes.builder().sentinel().start();
-                VersionedMember first =
-                        VersionedMember.current(log, "ttl=default takeover=CONFIRMED nodes=" + nodes.addresses());
-                VersionedMember second =
-                        VersionedMember.current(log, "ttl=default takeover=CONFIRMED nodes=" + nodes.addresses())) {
+                VersionedMember first = VersionedMember.current(log, "ttl=default nodes=" + nodes.addresses());
+                VersionedMember second = VersionedMember.current(log, "ttl=default nodes=" + nodes.addresses())) {
             first.ask("compete");
             first.await("leads", "true");
             second.ask("compete");
@@ -145,7 +137,7 @@ class KeptTermIT {
                         RedisNodes.builder().nodes(1).arguments(persistence).start();
                 Members members = new Members()) {
             RedisNode server = nodes.get(0);
-            long term = members.compete(2, on(nodes.addresses()).addressLag(Duration.ZERO), confirmed());
+            long term = members.compete(2, on(nodes.addresses()).addressLag(Duration.ZERO), usual());
             awaitExtension(server);
             if (keepsData && server.info("aof_enabled").equals("0")) {
                 server.command("SAVE");
@@ -155,16 +147,15 @@ class KeptTermIT {
             members.assertLasts(term, Duration.ofSeconds(1));
             if (keepsData) {
                 server.restart();
-                assertKept(members, term, server);
             } else {
                 server.restartEmpty();
-                assertReplaced(members, term);
             }
+            assertKept(members, term, server);
         }
     }
 
     private static Scenarios.Scenario behindAddress(Consumer<Pair> steps) {
-        return behindAddress(KeptTermIT::confirmed, steps);
+        return behindAddress(KeptTermIT::usual, steps);
     }
 
     private static Scenarios.Scenario behindAddress(Supplier<RedlockOptionsBuilder> options, Consumer<Pair> steps) {
@@ -240,11 +231,6 @@ class KeptTermIT {
             views.get(0).reset();
         }
 
-        private void awaitRivalOnOldMaster() {
-            Optional<String> token = next.get(KEY);
-            patiently().until(() -> old.get(KEY), found -> found.isPresent() && !found.equals(token));
-        }
-
         void plannedFailOver() {
             failOver(old, next);
             assertKept(members, term, next);
@@ -280,11 +266,13 @@ class KeptTermIT {
             assertReplaced(members, term);
         }
 
+        /** The roll call cannot end without the follower, which may lead on the old master meanwhile. */
         void followerStays() {
             split();
-            awaitRivalOnOldMaster();
+            assertReplaced(members, term);
+            long onOldMaster = members.awaitTermAfter(term);
             moveAddress(next);
-            assertKept(members, term, next);
+            assertReplaced(members, onOldMaster);
         }
 
         void oldMasterRestartsEmpty() {
@@ -292,45 +280,28 @@ class KeptTermIT {
             moveAddress(next);
             old.kill();
             old.restartEmpty();
-            join(confirmed());
-            awaitRivalOnOldMaster();
+            join(usual());
             members.assertLasts(term, Duration.ofSeconds(7));
             moveAddress(next);
             assertKept(members, term, next);
         }
 
-        void guardedMemberStarts() {
-            split();
-            views.get(1).moveTo(next);
-            views.get(1).reset();
-            join(RedlockOptions.builder());
-            awaitRivalOnOldMaster();
-            moveAddress(next);
-            assertKept(members, term, next);
-        }
-
-        /** The leader learns of the return late, but within the lag. The follower never sees the other server. */
+        /** The old master has never been demoted, and has the term's key no more. */
         void addressReturns() {
-            split();
-            awaitRivalOnOldMaster();
-            members.assertLasts(term, LAG.plusSeconds(5));
+            oldMasterStaysWritable();
             moveAddress(old);
-            assertReplaced(members, term);
+            assertKept(members, term, old);
         }
 
         void leaderCutOff() {
             views.get(0).cut();
             assertReplaced(members, term);
-            assertThat(members.engine(1).takeoverDelay().map(TakeoverDelay::cause))
-                    .contains(TakeoverCause.ROLL_CALL);
         }
 
-        /** A successor that had waited would report that its own successor may wait too. */
         void leaderStops() {
             members.stop(0);
             assertReplaced(members, term);
-            assertThat(members.engine(1).takeoverDelay().map(TakeoverDelay::cause))
-                    .isNotEqualTo(Optional.of(TakeoverCause.ROLL_CALL));
+            assertThat(members.engine(1).takeoverDelay()).isEmpty();
         }
 
         @Override

@@ -13,7 +13,6 @@ import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.Takeover;
-import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.jedis.upgrade.ReleasedAclUser;
 import io.camelredlock.testkit.FaultProxy;
@@ -91,14 +90,12 @@ class RollCallIT {
                 .until(() -> true);
     }
 
-    /** Leaders still have the usual wait, which shows without a stop-watch that the lock came before its end. */
+    /** The whole takeover wait would have outlasted the lease. */
     private static void assertPassesOnEarly(Lease held, Redlock next) {
+        ready(next);
         CompletableFuture<Lease> following = after(held, next);
         assertThat(held.release()).isEqualTo(Release.RELEASED);
         following.join();
-        assertThat(next.takeoverDelay().orElseThrow())
-                .matches(wait -> wait.cause() == TakeoverCause.ROLL_CALL
-                        && !wait.remaining().equals(Pair.LAG));
     }
 
     private static void behindSentinel() throws InterruptedException {
@@ -232,6 +229,9 @@ class RollCallIT {
             assertLasts(held, 9);
             assertThat(waitOf(rival)).contains("Missing: member-0");
             views.get(0).moveTo(next);
+            awaitLines(next, "admitted", 2);
+            assertThat(following).isNotDone();
+            held.release();
             following.join();
         }
 
@@ -251,10 +251,7 @@ class RollCallIT {
             next.command("REPLICAOF", "NO", "ONE");
             next.flush();
             promoteAndMove(0, 1);
-            patiently()
-                    .until(() -> waitOf(rival).contains("Missing: member-0")
-                            && waitOf(members.engine(0)).contains("answered the roll call"));
-            assertLasts(held, 1);
+            assertLasts(held, 11);
             assertPassesOnEarly(held, rival);
         }
 
