@@ -13,11 +13,15 @@ import java.util.function.Consumer;
 
 /**
  * Keeps the releases that a node may have missed, to send them again when it is back (S-C3). Otherwise their keys would
- * turn other members away for up to a ttl. Each is kept until its keys have expired. Safe for use by several threads.
+ * turn other members away for up to a ttl. Safe for use by several threads.
+ *
+ * <p>Each is sent at least once, however long the node was away. A server that hangs runs the commands of a closed
+ * connection when it wakes, so their keys may only just have been set. Left to expire, they would also cost a takeover
+ * wait.
  */
 final class PendingReleases {
 
-    /** A release and the time at which its keys expire. */
+    /** A release, and the time until which it is repeated if the server refuses it. */
     record Pending(Command release, long untilNanos) {}
 
     /** Above this limit the oldest releases are dropped. That is safe: their keys only block others for one ttl. */
@@ -26,7 +30,6 @@ final class PendingReleases {
     private final Deque<Pending> pending = new ArrayDeque<>();
 
     synchronized void add(Command release, long nowNanos) {
-        forgetExpired(nowNanos);
         if (pending.size() == MOST) {
             pending.removeFirst();
         }
@@ -35,40 +38,38 @@ final class PendingReleases {
 
     /**
      * Sends all releases, in batches. Their callers already have their answers. Those that the server refuses stay for
-     * the next time.
+     * the next time, until their keys have expired.
      */
     void deliver(long nowNanos, Consumer<List<Call>> send) {
         List<Pending> refused = new ArrayList<>();
-        List<Pending> next = take(BatchSize.LARGEST, nowNanos);
+        List<Pending> next = take(BatchSize.LARGEST);
         while (!next.isEmpty()) {
             try {
                 send.accept(next.stream()
-                        .map(each -> new Call(each.release(), answer -> keepIfRefused(each, answer, refused)))
+                        .map(each -> new Call(each.release(), answer -> keepIfRefused(each, answer, nowNanos, refused)))
                         .toList());
             } catch (RuntimeException undelivered) {
                 giveBack(next);
                 giveBack(refused);
                 throw undelivered;
             }
-            next = take(BatchSize.LARGEST, nowNanos);
+            next = take(BatchSize.LARGEST);
         }
         giveBack(refused);
     }
 
-    private static void keepIfRefused(Pending release, Answer answer, List<Pending> refused) {
-        if (answer.outcome() == Outcome.FAILED || answer.outcome() == Outcome.INELIGIBLE) {
+    private static void keepIfRefused(Pending release, Answer answer, long nowNanos, List<Pending> refused) {
+        boolean isRefused = answer.outcome() == Outcome.FAILED || answer.outcome() == Outcome.INELIGIBLE;
+        if (isRefused && release.untilNanos() - nowNanos > 0) {
             refused.add(release);
         }
     }
 
-    /** Removes and returns unexpired releases, oldest first. */
-    synchronized List<Pending> take(int most, long nowNanos) {
+    /** Removes and returns releases, oldest first. */
+    synchronized List<Pending> take(int most) {
         List<Pending> taken = new ArrayList<>();
         while (taken.size() < most && !pending.isEmpty()) {
-            Pending next = pending.removeFirst();
-            if (next.untilNanos() - nowNanos > 0) {
-                taken.add(next);
-            }
+            taken.add(pending.removeFirst());
         }
         return taken;
     }
@@ -82,12 +83,5 @@ final class PendingReleases {
 
     synchronized int size() {
         return pending.size();
-    }
-
-    /** Checks only the head of the queue; {@link #take} skips the other expired releases. */
-    private void forgetExpired(long nowNanos) {
-        while (!pending.isEmpty() && pending.getFirst().untilNanos() - nowNanos <= 0) {
-            pending.removeFirst();
-        }
     }
 }

@@ -4,11 +4,14 @@ package io.camelredlock.jedis.internal.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.spi.Answer;
+import io.camelredlock.core.spi.Call;
 import io.camelredlock.core.spi.Command;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.fixture.Conversation;
 import io.camelredlock.jedis.internal.node.PendingReleases.Pending;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,26 +27,24 @@ class PendingReleasesTest {
         pending.add(release("b", 100), NOW);
         pending.add(release("c", 100), NOW);
 
-        assertThat(names(pending.take(2, NOW))).containsExactly("a", "b");
-        assertThat(names(pending.take(2, NOW))).containsExactly("c");
-        assertThat(pending.take(2, NOW)).isEmpty();
+        assertThat(names(pending.take(2))).containsExactly("a", "b");
+        assertThat(names(pending.take(2))).containsExactly("c");
+        assertThat(pending.take(2)).isEmpty();
     }
 
     @Test
-    void dropsExpiredReleases() {
-        pending.add(release("long", 100), NOW);
+    void eachIsSentOnceAndARefusedOneIsKeptUntilItsKeysHaveExpired() {
         pending.add(release("short", 10), NOW);
+        pending.add(release("long", 100), NOW + millis(20));
+        List<Call> sent = new ArrayList<>();
 
-        assertThat(names(pending.take(9, NOW + millis(10)))).containsExactly("long");
-    }
+        pending.deliver(NOW + millis(30), calls -> {
+            sent.addAll(calls);
+            calls.forEach(call -> call.answer(Answer.failed("the cluster is down")));
+        });
 
-    @Test
-    void expiredReleasesTakeNoRoom() {
-        for (int i = 0; i < 100; i++) {
-            pending.add(release("job-" + i, 10), NOW + millis(i));
-        }
-
-        assertThat(pending.size()).isEqualTo(10);
+        assertThat(sent).hasSize(2);
+        assertThat(names(pending.take(9))).containsExactly("long");
     }
 
     @Test
@@ -53,19 +54,19 @@ class PendingReleasesTest {
         }
 
         assertThat(pending.size()).isEqualTo(PendingReleases.MOST);
-        assertThat(names(pending.take(1, NOW))).containsExactly("job-1");
+        assertThat(names(pending.take(1))).containsExactly("job-1");
     }
 
     @Test
     void undeliveredReleasesStayFirst() {
         pending.add(release("a", 100), NOW);
         pending.add(release("b", 100), NOW);
-        List<Pending> taken = pending.take(2, NOW);
+        List<Pending> taken = pending.take(2);
         pending.add(release("c", 100), NOW);
 
         pending.giveBack(taken);
 
-        assertThat(names(pending.take(3, NOW))).containsExactly("a", "b", "c");
+        assertThat(names(pending.take(3))).containsExactly("a", "b", "c");
     }
 
     private static Command release(String name, long ttlMillis) {
