@@ -6,48 +6,64 @@ import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;
 
-/** The servers of one series of {@link EventCosts}, and the events that hit the first master. */
+/** The servers of one case of {@link EventCosts} or {@link MemberEvents}, and the events that hit the first master. */
 final class Deployment implements AutoCloseable {
 
     enum Topology {
         ONE_SERVER,
         /** A master and its replica behind an address that follows the master, as in a managed Redis. */
         ONE_ADDRESS,
-        THREE_NODES,
         SENTINEL,
+        THREE_MASTERS,
         THREE_SHARDS
     }
 
     enum Event {
-        /** All servers have just started. */
-        NEW_SERVER,
-        /** All servers have run for longer than any lease, and have never served a lock. */
-        UNUSED_SERVER,
-        /** The leader ends without a release. No server fails. */
-        LEADER_CRASH,
-        /** The master is killed and starts again at once, without its data. */
-        RESTART,
-        /** The master is killed. Sentinels and clusters notice that after two seconds; an address moves at once. */
-        FAILOVER,
-        /** {@code FAILOVER} behind an address, or {@code SENTINEL FAILOVER}. */
-        PLANNED_FAILOVER,
-        /** The master freezes for seven seconds, which is too short for a fail-over. */
-        PAUSE,
-        /** The master evicts every key that has an expiry. */
-        EVICTION,
-        FLUSH
+        /** The server is killed, and starts again after a second with all its data. */
+        RESTART(Topology.ONE_SERVER),
+        EMPTY_RESTART(Topology.ONE_SERVER),
+        FLUSH(Topology.ONE_SERVER),
+        /** The server evicts every key that has an expiry. */
+        EVICTION(Topology.ONE_SERVER),
+        /** The server freezes for 15 s. */
+        HANG(Topology.ONE_SERVER),
+        /** No byte passes for 40 s, and then the old connections break. */
+        NETWORK_OUTAGE(Topology.ONE_ADDRESS),
+        /** The master is killed. The event lasts until most Sentinels name the new one. */
+        SENTINEL_FAILOVER(Topology.SENTINEL),
+        /** The master is killed. After 5 s the replica is promoted, and the address moves. */
+        ADDRESS_FAILOVER(Topology.ONE_ADDRESS),
+        /** The master hands over with {@code FAILOVER}. After 5 s the address moves, and the old connections break. */
+        PLANNED_ADDRESS_FAILOVER(Topology.ONE_ADDRESS),
+        EMPTY_RESTART_OF_ONE_MASTER(Topology.THREE_MASTERS),
+        SHARD_FAILOVER(Topology.THREE_SHARDS);
+
+        private final Topology topology;
+
+        Event(Topology topology) {
+            this.topology = topology;
+        }
+
+        Topology topology() {
+            return topology;
+        }
     }
 
-    private static final Duration PAUSE_LENGTH = Duration.ofSeconds(7);
+    /** How long Sentinels, a cluster or a provider take to replace a master. */
+    private static final Duration DETECTION = Duration.ofSeconds(5);
+
+    private static final Duration RESTART = Duration.ofSeconds(1);
+    private static final Duration HANG = Duration.ofSeconds(15);
+    private static final Duration OUTAGE = Duration.ofSeconds(40);
 
     private final Topology topology;
     private final RedisNodes nodes;
     private final RedisNode master;
     private final FaultProxy movingAddress;
 
-    Deployment(Topology topology, boolean failsOver) {
+    Deployment(Topology topology) {
         this.topology = topology;
-        this.nodes = start(topology, failsOver);
+        this.nodes = start(topology);
         this.master = nodes.get(0);
         this.movingAddress = master.newProxy();
         if (topology == Topology.ONE_ADDRESS) {
@@ -55,18 +71,23 @@ final class Deployment implements AutoCloseable {
         }
     }
 
-    private static RedisNodes start(Topology topology, boolean failsOver) {
-        RedisNodes.Builder servers = RedisNodes.builder()
-                .unknown()
-                .failureTimeout(Duration.ofSeconds(failsOver ? 2 : 15))
-                .arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru");
+    private static RedisNodes start(Topology topology) {
+        RedisNodes.Builder servers = RedisNodes.builder().unknown().failureTimeout(DETECTION);
         return switch (topology) {
-            case ONE_SERVER -> servers.nodes(1).start();
+            case ONE_SERVER -> servers.nodes(1).arguments("--appendonly", "yes").start();
             case ONE_ADDRESS -> servers.nodes(2).start();
-            case THREE_NODES -> servers.nodes(3).start();
             case SENTINEL -> servers.sentinel().start();
+            case THREE_MASTERS -> servers.nodes(3).start();
             case THREE_SHARDS -> servers.cluster().start();
         };
+    }
+
+    Topology topology() {
+        return topology;
+    }
+
+    RedisNodes nodes() {
+        return nodes;
     }
 
     /** The value of the option {@code nodes}. */
@@ -74,73 +95,43 @@ final class Deployment implements AutoCloseable {
         return topology == Topology.ONE_ADDRESS ? movingAddress.address() : nodes.addresses();
     }
 
+    /** Returns as soon as a client can reach a master again. */
     void inject(Event event) throws InterruptedException {
         switch (event) {
-            case NEW_SERVER, UNUSED_SERVER -> throw new IllegalStateException(event + " happens at the start");
-            case LEADER_CRASH -> {}
-            case RESTART -> restart();
-            case FAILOVER -> failOver();
-            case PLANNED_FAILOVER -> handOver();
-            case PAUSE -> pause();
-            case EVICTION -> evict();
+            case RESTART -> interrupt(master::kill, RESTART, master::restart);
+            case EMPTY_RESTART, EMPTY_RESTART_OF_ONE_MASTER -> interrupt(master::kill, RESTART, master::restartEmpty);
             case FLUSH -> master.flush();
+            case EVICTION -> evict();
+            case HANG -> interrupt(master::freeze, HANG, master::thaw);
+            case NETWORK_OUTAGE -> interrupt(movingAddress::cut, OUTAGE, this::restoreNetwork);
+            case ADDRESS_FAILOVER -> interrupt(master::kill, DETECTION, this::moveAddress);
+            case PLANNED_ADDRESS_FAILOVER -> interrupt(() -> master.command("FAILOVER"), DETECTION, this::moveAddress);
+            case SENTINEL_FAILOVER, SHARD_FAILOVER -> {
+                master.kill();
+                nodes.replication().awaitPromotion(master);
+            }
         }
     }
 
-    RedisNode master() {
-        return master;
+    private static void interrupt(Runnable begin, Duration length, Runnable end) throws InterruptedException {
+        begin.run();
+        Thread.sleep(length);
+        end.run();
     }
 
-    /**
-     * Promotes the replica behind the address. The action runs before the address moves, so the new master misses its
-     * writes.
-     */
-    void failOverAround(Runnable action) {
-        RedisNode next = nodes.get(1);
-        next.command("REPLICAOF", "NO", "ONE");
-        action.run();
-        movingAddress.moveTo(next);
-        master.command("REPLICAOF", next.host(), Integer.toString(next.port()));
+    private void restoreNetwork() {
+        movingAddress.reset();
+        movingAddress.heal();
     }
 
-    private void restart() {
-        master.kill();
-        if (topology == Topology.THREE_SHARDS) {
-            master.restart(); // A node of a cluster needs its configuration file.
-        } else {
-            master.restartEmpty();
-        }
-    }
-
-    private void failOver() {
-        master.kill();
-        if (topology == Topology.ONE_ADDRESS) {
-            nodes.get(1).command("REPLICAOF", "NO", "ONE");
-            movingAddress.moveTo(nodes.get(1));
-        } else if (topology != Topology.THREE_NODES) {
-            nodes.replication().awaitPromotion(master);
-        }
-    }
-
-    private void handOver() throws InterruptedException {
-        if (topology == Topology.SENTINEL) {
-            nodes.replication().failOver(0);
-            return;
-        }
-        master.command("FAILOVER");
-        while (!nodes.get(1).info("role").equals("master")) {
-            Thread.sleep(20);
-        }
+    private void moveAddress() {
+        nodes.get(1).command("REPLICAOF", "NO", "ONE");
         movingAddress.moveTo(nodes.get(1));
-    }
-
-    private void pause() throws InterruptedException {
-        master.freeze();
-        Thread.sleep(PAUSE_LENGTH.toMillis());
-        master.thaw();
+        movingAddress.reset();
     }
 
     private void evict() {
+        master.command("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
         if (master.evict() == 0) {
             throw new IllegalStateException("node " + master + " evicted nothing");
         }

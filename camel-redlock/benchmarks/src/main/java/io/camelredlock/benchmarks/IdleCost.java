@@ -78,18 +78,11 @@ final class IdleCost {
         }
     }
 
-    /** The roll call gets the manual's setting for a managed address. */
     private static RedlockClusterService service(RedisNodes redis, Takeover mode) {
         RedlockClusterService service = new RedlockClusterService();
         service.setNodes(redis.addresses());
         service.setKeyPrefix("redlock:");
         service.setTakeover(mode);
-        if (mode == Takeover.ROLL_CALL) {
-            service.getConfiguration().setAddressLag(10_000L);
-            service.setTtl(20_000);
-            service.setExtendPeriod(1_000L);
-            service.setStepDownMargin(2_000L);
-        }
         return service;
     }
 
