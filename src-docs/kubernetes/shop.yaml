@@ -24,9 +24,9 @@ spec:
         - name: shop
           image: shop:1
           env:
-            # The member finds a restarted pod of Redis at its new address, and ends when it runs out of memory.
+            # The member ends when it runs out of memory.
             - name: JAVA_TOOL_OPTIONS
-              value: -Dsun.net.inetaddr.ttl=1 -XX:+ExitOnOutOfMemoryError
+              value: -XX:+ExitOnOutOfMemoryError
             - name: REDIS_PASSWORD
               valueFrom:
                 secretKeyRef:

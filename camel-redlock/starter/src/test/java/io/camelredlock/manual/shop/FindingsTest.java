@@ -18,8 +18,7 @@ import org.springframework.test.context.DynamicPropertySource;
         properties = {
             "camel.main.auto-startup=false", // no route starts
             "camel.routecontroller.enabled=false", // not by a supervising controller either
-            "camel.main.endpoint-lazy-start-producer=true", // no producer connects
-            "camel.cluster.redlock.address-lag=0" // preset=failover demands a value for one address
+            "camel.main.endpoint-lazy-start-producer=true" // no producer connects
         })
 class FindingsTest {
 
