@@ -68,7 +68,7 @@ public interface MasterLocator {
             return OptionalLong.empty();
         }
 
-        /** The start of the latest check that found this master; empty if its address never moves (S-Y1). */
+        /** The start of the latest check that found this master; empty if its address never moves (S-P). */
         default OptionalLong checkedNanos() {
             return askedNanos();
         }

@@ -85,7 +85,7 @@ public final class ProbeSchedule {
 
     /**
      * The start of the latest connection or probe that reached the server; empty if the address never moves, and so
-     * needs no check (S-Y1).
+     * needs no check (S-P).
      */
     public OptionalLong checkedNanos() {
         return neverMoves ? OptionalLong.empty() : OptionalLong.of(confirmedNanos);
