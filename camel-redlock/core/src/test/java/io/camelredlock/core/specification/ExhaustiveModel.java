@@ -51,7 +51,8 @@ abstract class ExhaustiveModel {
         visit(next);
     }
 
-    private void visit(byte[] state) {
+    /** Takes a successor that is no changed copy of its predecessor. */
+    final void visit(byte[] state) {
         byte[] one = canonical(state);
         if (visited.add(text(one))) {
             open.add(one);
