@@ -15,7 +15,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DoubtModelTest {
 
     @ParameterizedTest(name = "{0} nodes, of which {1} have the keys, and a second rival {2}")
-    @CsvSource({"1,1,OF_THIS_RELEASE", "1,1,OF_THE_PREVIOUS_RELEASE", "3,2,OF_THE_PREVIOUS_RELEASE", "3,3,OF_THIS_RELEASE"})
+    @CsvSource({
+        "1,1,OF_THIS_RELEASE",
+        "1,1,OF_THE_PREVIOUS_RELEASE",
+        "3,2,OF_THE_PREVIOUS_RELEASE",
+        "3,3,OF_THIS_RELEASE"
+    })
     void noOvertakenHolderResumes(int nodes, int fullNodes, Rival second) {
         DoubtModel model = new DoubtModel(nodes, fullNodes, List.of(Rival.OF_THIS_RELEASE, second));
 

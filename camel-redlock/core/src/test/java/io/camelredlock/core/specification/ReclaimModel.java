@@ -246,7 +246,8 @@ final class ReclaimModel extends ExhaustiveModel {
         stay.state = WAITING;
         stay.server = server;
         stay.name = (number - 1) * namesEach + ++member.usedNames;
-        boolean isUnguarded = state.servers[server].wasPromoted && previous.state == ADMITTED && previous.knowsNoReplica;
+        boolean isUnguarded =
+                state.servers[server].wasPromoted && previous.state == ADMITTED && previous.knowsNoReplica;
         if (!isUnguarded || mutants.contains(Mutant.SIGNED_ON_A_HIDDEN_REPLICA)) {
             stay.previousName = previous.name;
             stay.previousLineLeft = previous.state == ADMITTED ? previous.lineLeft : 0;

@@ -168,6 +168,7 @@ class DeadMemberTest {
     @Test
     void dateThatIsOldByNowStillNeedsALaterCheck() {
         scene = new FailoverScene(Kind.ADDRESS, 1);
+        scene.group(0).noticeLossAfter(Duration.ofDays(1)); // Otherwise S-J8 would protect too.
         Contender silent = withoutCalls(admitted());
         scene.pass(3_500);
         Contender newcomer = locking(join()).hearsOnly();

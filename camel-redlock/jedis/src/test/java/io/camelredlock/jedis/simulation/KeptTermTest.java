@@ -206,14 +206,12 @@ class KeptTermTest {
                 .isTrue();
     }
 
-    /** A note that lives for 3.5 s has gone when the replica is promoted, so only the leader remembers it. */
-    @ParameterizedTest
-    @ValueSource(ints = {3_500, 60_000})
-    void termEndsBesideAMemberThatComparesNoModes(int lifeOfItsNote) {
+    @Test
+    void termEndsBesideAMemberThatComparesNoModes() {
         lead(Kind.SENTINEL);
         assertThat(leader.engine().failoverObstacle()).isEmpty();
         Contender rival = scene.joinWithoutComparingModes().compete();
-        scene.group(0).traces(scene.server()).noteMode("guarded", Duration.ofMillis(lifeOfItsNote));
+        scene.group(0).traces(scene.server()).noteMode("guarded", Duration.ofMinutes(1));
         scene.pass(3_100);
         assertThat(leader.engine().failoverObstacle().orElseThrow()).contains("takeover=guarded");
         cutLeaderOff();
@@ -244,24 +242,21 @@ class KeptTermTest {
         return member;
     }
 
-    /** With a silence of 2 s, the old master shows the loss of its replica only during the wait of the rival. */
-    @ParameterizedTest
-    @ValueSource(ints = {0, 2_000})
-    void newcomerOutwaitsTheLeaderWhenTheAddressReturns(int silenceMillis) {
+    /** The rival has used the old master until lately, so nothing marks the return. */
+    @Test
+    void newcomerOutwaitsTheLeaderWhenTheAddressReturns() {
         lead(Kind.ADDRESS);
-        scene.group(0).noticeLossAfter(Duration.ofMillis(silenceMillis));
         cutLeaderOff();
         Contender rival = arrived(join());
         scene.pass(2_000);
         moveLeaderAwayFrom(rival);
-        scene.pass(2_500);
+        scene.pass(5_500);
         assertThat(leader.term()).isEqualTo(term);
 
         leader.checkMaster();
         leader.hearsOnly();
         scene.failOver(0);
         rival.link(0).route().delayAnswers(any -> 0);
-
         scene.pass(LONG);
         assertThat(rival.term()).isGreaterThan(term);
     }

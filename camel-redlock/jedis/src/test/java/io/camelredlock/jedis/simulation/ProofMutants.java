@@ -83,7 +83,7 @@ final class ProofMutants {
             new Mutation(
                     "S-J4 a lease may move at any time",
                     "LeasesOnRoll",
-                    "isHome(entry, data) || !isPast(entry.movableUntil)",
+                    "isHome(entry, data) || mayMoveTo(entry, data)",
                     "true",
                     "ReclaimScheduleTest#leaseCannotMoveAfterItsLine"),
             new Mutation(
@@ -116,6 +116,12 @@ final class ProofMutants {
                     "(owners[j] and 1 or 0)",
                     "(owners[j] and math.huge or 0)",
                     "ReclaimScheduleTest#keyOfAnEarlierLeaseCostsNoWork"),
+            new Mutation(
+                    "S-J4 an attempt mints on new data",
+                    "acquire.lua",
+                    "onlyMarker ~= '' and",
+                    "false and",
+                    "RollCallTest#attemptThatMeetsAFlushCostsTheHolderNothing(true)"),
             new Mutation(
                     "S-J5 an overtaker signs",
                     "LeasesOnRoll",
@@ -155,15 +161,15 @@ final class ProofMutants {
             new Mutation(
                     "S-J7 the previous roll call is ours",
                     "PeerTakeoverModes",
-                    "!mode.equals(OURS)",
-                    "!mode.equals(OURS) && !mode.equals(\"rollcall\")",
+                    "!word.equals(KEEPS_LINE)",
+                    "!word.equals(KEEPS_LINE) && !word.equals(EARLIER_ROLL_CALL)",
                     "RollCallTest#wordOfThePreviousRollCallStopsTheSigning"),
             new Mutation(
                     "S-J7 a note is forgotten at once",
                     "PeerTakeoverModes",
-                    "if (modes.isEmpty()) {",
-                    "obstacle = \"\"; if (modes.isEmpty()) {",
-                    "KeptTermTest#termEndsBesideAMemberThatComparesNoModes(3500)"),
+                    "if (words.isEmpty()) {",
+                    "obstacle = \"\"; if (words.isEmpty()) {",
+                    "RollCallTest#noteThatHasGoneStillStopsTheSigning"),
             new Mutation(
                     "S-J8 no server is suspect",
                     "FallBack",

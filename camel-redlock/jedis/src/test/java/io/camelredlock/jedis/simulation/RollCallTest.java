@@ -14,6 +14,7 @@ import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.model.ModelStore;
 import io.camelredlock.core.simulation.MutedLog;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.internal.script.LuaData;
@@ -201,7 +202,7 @@ class RollCallTest {
         });
         scene.pass(SOON);
         member.link(0).down(true);
-        scene.pass(LONG);
+        scene.pass(2_000);
         member.link(0).refuse(command -> false);
         member.link(0).loseReplies(false);
         member.link(0).down(false);
@@ -284,11 +285,24 @@ class RollCallTest {
     @Test
     void grantOnOtherDataStartsNoLease() {
         Contender rival = admitted();
+        scene.server().save();
         holding(admitted());
-        scene.server().flush();
+        scene.server().rewind(); // The marker stays, so the script grants.
         rival.acquire(MAX_TTL);
         scene.pass(LONG);
         assertThat(rival.holds()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void attemptThatMeetsAFlushCostsTheHolderNothing(boolean runsScripts) {
+        scene = new FailoverScene(Kind.SENTINEL, 1, new ShippedRoutes(runsScripts ? new LuaData() : new ModelStore()));
+        Contender rival = admitted();
+        Contender holder = holding(admitted());
+        scene.server().flush();
+        rival.acquire(MAX_TTL);
+        scene.pass(LONG);
+        assertThat(holder.holds()).isTrue();
     }
 
     @Test
@@ -430,6 +444,16 @@ class RollCallTest {
     void wordOfThePreviousRollCallStopsTheSigning() {
         scene.group(0).traces(scene.server()).noteMode("rollcall", Duration.ofMinutes(1));
         Contender member = admitted();
+        flush(member);
+        assertWaits(member, 3_000);
+    }
+
+    /** A promoted replica may lack the note of a member that still holds. */
+    @Test
+    void noteThatHasGoneStillStopsTheSigning() {
+        scene.group(0).traces(scene.server()).noteMode("guarded", Duration.ofSeconds(1));
+        Contender member = admitted();
+        scene.pass(SOON);
         flush(member);
         assertWaits(member, 3_000);
     }

@@ -164,6 +164,6 @@ class StaleAddressTest {
     void endedProcessShortensNoWaitOnASuspectServer() {
         leaveLineOfEndedProcess(2);
 
-        assertThat(isNewcomerAdmittedAfter(66_000)).isFalse();
+        assertThat(isNewcomerAdmittedAfter(67_500)).isFalse();
     }
 }
