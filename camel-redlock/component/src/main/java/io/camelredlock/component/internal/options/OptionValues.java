@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.options;
 
+import io.camelredlock.core.Takeover;
 import java.util.List;
 import java.util.Locale;
 
@@ -21,6 +22,10 @@ public final class OptionValues {
     public static Object parse(String option, String text, Class<?> type) {
         if (isDuration(type)) {
             return Durations.parse(option, text).toMillis();
+        }
+        if (type == Takeover.class && letters(text).equals("confirmed")) {
+            throw new IllegalArgumentException(option + " " + text + " no longer exists. Remove the option, and set"
+                    + " preset=failover if a leader should keep its term in a fail-over");
         }
         if (type.isEnum()) {
             return constant(option, text, type);

@@ -2,7 +2,6 @@
 package io.camelredlock.component.internal.options;
 
 import io.camelredlock.component.RedlockConfiguration;
-import io.camelredlock.core.Takeover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,7 +15,7 @@ public final class PresetOptions {
     /** The engine refuses a shorter period. */
     private static final long SHORTEST_PERIOD_MILLIS = 10;
 
-    private static final Pattern OPTION = Pattern.compile("\\b(takeover|ttl|extendPeriod|stepDownMargin)\\b");
+    private static final Pattern OPTION = Pattern.compile("\\b(ttl|extendPeriod|stepDownMargin)\\b");
 
     private PresetOptions() {}
 
@@ -26,9 +25,7 @@ public final class PresetOptions {
             return given;
         }
         RedlockConfiguration filled = given.copy();
-        if (given.getTakeover() == null) {
-            filled.setTakeover(Takeover.ROLL_CALL);
-        }
+
         if (given.getExtendPeriod() == null) {
             filled.setExtendPeriod(Math.max(given.getTtl() / 20, SHORTEST_PERIOD_MILLIS));
         }
@@ -45,9 +42,7 @@ public final class PresetOptions {
         }
         RedlockConfiguration filled = applyTo(given);
         List<String> set = new ArrayList<>();
-        if (given.getTakeover() == null) {
-            set.add("takeover=rollCall");
-        }
+
         if (given.getTtl() == Preset.TTL_MILLIS) {
             set.add("ttl=" + Preset.TTL_MILLIS + "ms");
         }

@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.options;
 
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.RedlockConfigurationConfigurer;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptions;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +23,7 @@ public final class SharedEngineOptionCheck {
     public static void check(RedlockConfiguration givenToComponent, RedlockConfiguration givenToService) {
         RedlockConfiguration service = normalized(PresetOptions.applyTo(givenToService), givenToService);
         service.setKeyPrefix(KeyPrefix.of(service)); // An embedded service has a default.
+        service.setTakeover(Objects.requireNonNullElse(service.getTakeover(), Takeover.ROLL_CALL));
         RedlockConfiguration component = normalized(givenToComponent, service);
         List<String> conflicts = OptionConfigurer.namesOf(OPTIONS).stream()
                 .filter(option -> isSet(option, component) && differs(option, component, service))
