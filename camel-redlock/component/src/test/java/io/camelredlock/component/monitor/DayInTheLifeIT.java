@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("scenario")
 final class DayInTheLifeIT {
 
-    private static final String GAIN = "INFO This member is now the leader of 'orders' (fencing token *)";
+    private static final String GAIN = "INFO This member is now the leader of 'orders' (fencing token *)*";
     private static final String START = "INFO This member leads 'orders', and has started the consumer of *";
     private static final String STOP = "INFO This member no longer leads 'orders', and has stopped consuming *";
     private static final String OUTAGE = "WARN Node 127.0.0.1:* gives no vote: *";
@@ -92,13 +92,9 @@ final class DayInTheLifeIT {
     private void restartRedis(RedisNode redis) {
         redis.kill();
         logs(OUTAGE);
+        logs("WARN Lease on [leadership of 'orders'] lost: EXPIRED*", STOP);
         redis.restartEmpty();
-        logs(
-                RECOVERY,
-                "WARN Lease on [leadership of 'orders'] lost: *Redis lost the lock*",
-                "INFO Node 127.0.0.1:*: Redis restarted. New locks wait * ms*",
-                STOP);
-        logs(GAIN, START);
+        logs(RECOVERY, "WARN Node 127.0.0.1:*: Redis restarted. If it has forgotten finished work*", GAIN, START);
     }
 
     private void stopWhileWorking(JvmProcess member) {

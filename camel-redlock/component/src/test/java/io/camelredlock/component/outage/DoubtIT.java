@@ -61,15 +61,16 @@ final class DoubtIT {
     private final List<Lease> leases = new CopyOnWriteArrayList<>();
     private final DataSourceTransactionManager database =
             new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID()));
+    private CutOffMember cutOff;
     private LockContext member;
     private Journal journal;
     private FaultProxy link;
 
     @BeforeEach
     void connectThroughALink(RedisNodes nodes) {
-        link = nodes.get(0).newProxy();
-        member = new LockContext(nodes).withShortTtl();
-        member.component().getConfiguration().setNodes(link.address());
+        cutOff = new CutOffMember(nodes);
+        link = cutOff.link;
+        member = cutOff.locks;
         member.context.getRegistry().bind("required", new SpringTransactionPolicy(database));
         journal = member.journal;
     }
@@ -77,8 +78,7 @@ final class DoubtIT {
     @AfterEach
     void stop() {
         stepMayEnd.complete(null);
-        link.heal();
-        member.close();
+        cutOff.close();
     }
 
     @Test
@@ -132,10 +132,10 @@ final class DoubtIT {
                 names.stream().map(name -> member.sendAsync("direct:" + name)).toList();
 
         endStepsInDoubt(names.size());
-        for (String name : names) {
-            member.keptByOther(name).close();
-        }
+        cutOff.overtake(names);
+        assertThat(calls).noneMatch(Future::isDone);
         link.heal();
+        await().atMost(Duration.ofSeconds(15)).until(() -> calls.stream().allMatch(Future::isDone));
 
         assertThat(calls)
                 .allSatisfy(call -> assertThat(call.join().getException(LeaseLostException.class))

@@ -8,11 +8,9 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.KafkaBroker;
-import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.spi.LeaseWatch;
-import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,23 +38,21 @@ final class KafkaDoubtIT {
             throws Exception {
         try (KafkaBroker kafka = new KafkaBroker(folder);
                 RedisNodes nodes = RedisNodes.start(1);
-                LockContext member = new LockContext(nodes).withShortTtl()) {
+                CutOffMember member = new CutOffMember(nodes)) {
             kafka.create(List.of("orders"));
             kafka.send("orders", "1");
             kafka.send("orders", "2");
-            FaultProxy link = nodes.get(0).newProxy();
-            member.component().getConfiguration().setNodes(link.address());
-            member.start(orders(kafka));
+            member.locks.start(orders(kafka));
             await().until(first::isDone);
 
-            link.cut();
+            member.link.cut();
             await().until(LeaseWatch.of(first.join())::isInDoubt);
             stepMayEnd.complete(null);
             if (isOvertaken) {
-                member.keptByOther("account").close();
+                member.overtake(List.of("account"));
             }
             await().during(Duration.ofSeconds(2)).until(() -> kafka.committed("g") == 0);
-            link.heal();
+            member.link.heal();
 
             await().until(() -> kafka.committed("g") == 2);
             assertThat(journal.entries()).hasToString(steps);

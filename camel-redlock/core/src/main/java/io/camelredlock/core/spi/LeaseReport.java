@@ -15,6 +15,7 @@ import java.util.List;
  * @param grant see {@link HeldLock#grant}
  * @param age how long this engine has held the lease
  * @param waiters how many acquisitions of this engine wait, summed over the resources
+ * @param isInDoubt whether its work pauses, because an outage has outlasted its deadline
  * @param isClaim whether an outage has ended the lease, and this member keeps others out until its work ends
  */
 public record LeaseReport(
@@ -24,6 +25,7 @@ public record LeaseReport(
         String grant,
         Duration age,
         int waiters,
+        boolean isInDoubt,
         boolean isClaim) {
 
     public LeaseReport {

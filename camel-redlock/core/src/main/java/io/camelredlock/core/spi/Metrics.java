@@ -14,7 +14,8 @@ import io.camelredlock.core.TakeoverPendingException;
  * thread-safe and fast. It logs the first exception and ignores the rest.
  *
  * <p>For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()},
- * {@link Redlock#takeoverDelay()}, {@link Admin#leases()} and {@link LeaderElection#isLeader()}.
+ * {@link Redlock#takeoverDelay()}, {@link Admin#leases()}, {@link Admin#leasesInDoubt()}, {@link Admin#dataChanges} and
+ * {@link LeaderElection#isLeader()}.
  */
 public interface Metrics {
 

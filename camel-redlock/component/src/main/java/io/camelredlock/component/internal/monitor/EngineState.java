@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param nodes the state of each node: {@code ok}, or the reason why it does not vote
  * @param takeoverWait the wait of a lock that is requested now, if any
  * @param takeoverPending how many callers gave up because such a wait was longer than their timeout
- * @param failover whether a leader would keep its term if the only node failed over now; empty with several nodes and
+ * @param failover whether leaders and locks would go on if the only node failed over now; empty with several nodes and
  *     in {@code classic}
  */
 public record EngineState(
@@ -26,29 +26,21 @@ public record EngineState(
         long takeoverPending,
         Optional<Failover> failover) {
 
-    /**
-     * {@code obstacle} names the option or the members that would end a leader's term; empty if nothing would. {@code
-     * lockObstacle} says why a roll call would not end the takeover wait of locks.
-     */
-    public record Failover(Optional<String> obstacle, boolean hasRollCall, Optional<String> lockObstacle) {
+    /** {@code obstacle} names the option or the members that would keep a roll call from ending the takeover wait. */
+    public record Failover(Optional<String> obstacle) {
 
         Map<String, Object> asMap() {
             Map<String, Object> map = new LinkedHashMap<>();
             map.put("leaderSurvives", obstacle.isEmpty());
+            map.put("locksSurvive", obstacle.isEmpty());
             obstacle.ifPresent(why -> map.put("obstacle", why));
-            if (hasRollCall) {
-                map.put("locksSurvive", lockObstacle.isEmpty());
-            }
-            lockObstacle.ifPresent(why -> map.put("lockObstacle", why));
             return map;
         }
 
         String describe() {
-            return obstacle.map(why -> "a leader would lose its term: " + SafeText.line(why))
-                            .orElse("a leader would keep its term")
-                    + lockObstacle
-                            .map(why -> "; locks would have the whole takeover wait: " + SafeText.line(why))
-                            .orElse(hasRollCall ? "; locks would go on within seconds" : "");
+            return obstacle.map(why -> "a leader would lose its term, and locks would have the whole takeover wait: "
+                            + SafeText.line(why))
+                    .orElse("a leader would keep its term; locks would go on within seconds");
         }
     }
 
@@ -58,17 +50,14 @@ public record EngineState(
             nodes.put(node.name(), node.condition() + (node.remark().isEmpty() ? "" : ", but " + node.remark()));
         }
         boolean isConcerned = nodes.size() == 1 && redlock.options().takeover().mayWait();
-        boolean rollCall = redlock.options().takeover().hasRollCall();
-        Optional<String> ofLocks = rollCall ? redlock.rollCallObstacle() : Optional.empty();
+
         return new EngineState(
                 redlock.options().memberId(),
                 redlock.hasQuorum(),
                 nodes,
                 redlock.takeoverDelay(),
                 takeoverPending,
-                isConcerned
-                        ? Optional.of(new Failover(redlock.failoverObstacle(), rollCall, ofLocks))
-                        : Optional.empty());
+                isConcerned ? Optional.of(new Failover(redlock.failoverObstacle())) : Optional.empty());
     }
 
     /** The state of an engine that is not open. */

@@ -46,6 +46,7 @@ public record HeldLocksReport(List<LockReport> oldest, int omitted) {
 
     /**
      * A snapshot of one lock that this member holds, for operators.
+     * @param isInDoubt whether its work pauses until Redis has confirmed the lease
      *
      * @param isClaim whether an outage has ended the lease, and this member keeps others out until its work ends
      * @param grant identifies this acquisition; freeing the lock needs it
@@ -54,12 +55,20 @@ public record HeldLocksReport(List<LockReport> oldest, int omitted) {
      * @param waiters the callers of this member that wait for the lock
      */
     public record LockReport(
-            String name, boolean isClaim, String grant, long ageMillis, long fencingToken, String route, int waiters) {
+            String name,
+            boolean isInDoubt,
+            boolean isClaim,
+            String grant,
+            long ageMillis,
+            long fencingToken,
+            String route,
+            int waiters) {
 
         static LockReport of(LeaseReport lease, int resource, LockRouteLookup routes) {
             String name = lease.resources().get(resource).name();
             return new LockReport(
                     name,
+                    lease.isInDoubt(),
                     lease.isClaim(),
                     lease.grant(),
                     lease.age().toMillis(),
@@ -71,6 +80,7 @@ public record HeldLocksReport(List<LockReport> oldest, int omitted) {
         Map<String, Object> asMap() {
             Map<String, Object> map = new LinkedHashMap<>();
             map.put("name", name);
+            map.put("inDoubt", isInDoubt);
             map.put("claim", isClaim);
             map.put("grant", grant);
             map.put("ageMillis", ageMillis);
@@ -85,6 +95,7 @@ public record HeldLocksReport(List<LockReport> oldest, int omitted) {
             return "lock " + SafeText.quoted(name) + ": held for " + ageMillis + " ms"
                     + (route.isEmpty() ? "" : " by route " + SafeText.quoted(route))
                     + ", grant " + grant + ", fencing token " + fencingToken + ", waiters " + waiters
+                    + (isInDoubt ? ", IN DOUBT: its work pauses until Redis has confirmed its lease" : "")
                     + (isClaim ? ", CLAIMED: its lease is lost, and its work still runs" : "");
         }
     }
