@@ -8,6 +8,7 @@ import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.spi.LeaseWatch;
 import io.camelredlock.springboot.CurrentTick;
 import io.camelredlock.springboot.OncePerTick;
 import io.camelredlock.springboot.WithLock;
@@ -24,7 +25,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** A method loses its lock while Redis restarts with its data, and then returns. Its job has one tick. */
+/** A method meets a restart of Redis with its data, and then returns. Its job has one tick. */
 @Tag("slow")
 final class FinishedJobIT {
 
@@ -48,9 +49,11 @@ final class FinishedJobIT {
             CurrentTick.assertLocked();
             note("begins");
             members.mayEnd.await();
+            note("wakes");
             CurrentTick tick = CurrentTick.get();
             switch (environment.getRequiredProperty("habit")) {
                 case "asks" -> note("lost " + tick.isLost());
+                case "asserts" -> CurrentTick.assertLocked();
                 case "swallows" -> billAndSwallow();
                 default -> note("paid " + tick.job() + " " + tick.time() + " " + tick.fencingToken());
             }
@@ -66,24 +69,26 @@ final class FinishedJobIT {
         }
     }
 
+    /** Only the longer ttl leaves the time for a proof after the restart. */
     @ParameterizedTest
-    @CsvSource({"knowsNothing, 1", "asks, 2", "swallows, 2"})
-    void itRunsAgainOnlyIfItMayHaveStoppedEarly(String habit, int runs) {
+    @CsvSource({"knowsNothing, 2s, 1", "asserts, 10s, 1", "asks, 2s, 2", "swallows, 2s, 2"})
+    void itRunsAgainOnlyIfItMayHaveStoppedEarly(String habit, String ttl, int runs) {
         ConfigurableApplicationContext member = members.start(
-                List.of(Interest.class, Customers.class), "habit=" + habit, "camel.cluster.redlock.ttl=2s");
+                List.of(Interest.class, Customers.class), "habit=" + habit, "camel.cluster.redlock.ttl=" + ttl);
         members.awaitNotes("begins", 1);
         Lease lease = member.getBean(Redlock.class).admin().leases().get(0).lease();
         RedisNode redis = members.nodes.get(0);
 
         redis.command("SAVE");
         redis.kill();
-        soon().until(() -> !lease.isValid());
+        soon().until(LeaseWatch.of(lease)::isInDoubt);
         members.mayEnd.countDown();
-        members.awaitNotes("ends", 1);
+        members.awaitNotes(habit.equals("asserts") ? "wakes" : "ends", 1);
         redis.restart();
 
         RedlockAdmin admin = new RedlockAdmin(member.getBean(CamelContext.class), null, "ann");
         soon().until(() -> admin.overview().toString().contains("outcome=succeeded"));
         assertThat(members.notes("begins")).hasSize(runs);
+        assertThat(members.notes("ends")).hasSize(runs);
     }
 }
