@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.roll;
 
+import io.camelredlock.core.spi.Mandate;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.internal.takeover.NodeHistories;
 import io.camelredlock.core.internal.time.LeaseValidity;
@@ -28,6 +29,9 @@ final class FallBack {
 
     private static final String REPLACED = "Redis lacks a replica, to which the silent members may have moved";
 
+    private static final String MOVED =
+            "other members may use an earlier master until its address has moved; a lower addressLag shortens the wait";
+
     private final NodeHistories histories;
     private final SteadyClock time;
     private final long holdNanos;
@@ -35,6 +39,9 @@ final class FallBack {
     private Confirmation check = new Confirmation(0);
     private int recordedReplicas;
     private long firstReplyNanos;
+
+    /** Why another server may still have holders; empty if nothing suggests that. */
+    private String predecessor = "";
 
     /** Why the node may have lost an earlier roll; empty if it has lost no key lately. */
     private Optional<TakeoverCause> lossOfRoll = Optional.empty();
@@ -57,6 +64,8 @@ final class FallBack {
 
     void checked(Confirmation latest, Evidence shown) {
         check = latest;
+        Mandate mandate = shown.mandate();
+        predecessor = mandate.suspicion().isEmpty() && !mandate.predecessorLag().isZero() ? MOVED : mandate.suspicion();
         lossOfRoll = histories.doubtAboutRoll(0, time.of(shown), masterNanos());
     }
 
@@ -101,7 +110,10 @@ final class FallBack {
         if (replacedLeftNanos(nanos) > 0) {
             return REPLACED;
         }
-        return lossOfRoll.equals(Optional.of(TakeoverCause.EVICTION)) && lostLinesLeftNanos(nanos) > 0 ? EVICTED : "";
+        if (lossOfRoll.equals(Optional.of(TakeoverCause.EVICTION)) && lostLinesLeftNanos(nanos) > 0) {
+            return EVICTED;
+        }
+        return waitsForNewData() ? predecessor : "";
     }
 
     /** The latest time at which the server is known to have been the master. */

@@ -79,10 +79,11 @@ final class LongRollIT {
 
     @Test
     void mostCallsSkipTheRollAndMissNoMemberThatComesOrGoes() {
+        awaitCalls(3); // Each member reads the roll once more after its last change.
         long reads = redis.calls("zrange");
         long notes = redis.calls("zremrangebyscore"); // The exchange of settings has a ZRANGE too.
         long calls = callsOfRoll();
-        await().pollInterval(Duration.ofMillis(100)).until(() -> callsOfRoll() - calls > 6 * MEMBERS);
+        awaitCalls(6);
         assertThat(redis.calls("zrange") - reads - (redis.calls("zremrangebyscore") - notes))
                 .isLessThan((callsOfRoll() - calls) / 2);
 
@@ -91,10 +92,14 @@ final class LongRollIT {
                 .as("sooner than its own wait would end")
                 .succeedsWithin(Duration.ofSeconds(15));
         members.removeLast().close();
-        long closed = callsOfRoll();
-        await().pollInterval(Duration.ofMillis(100)).until(() -> callsOfRoll() - closed > 3 * MEMBERS);
+        awaitCalls(3);
 
         assertLeaseOutlastsRestart(MEMBERS);
+    }
+
+    private void awaitCalls(int ofEachMember) {
+        long before = callsOfRoll();
+        await().pollInterval(Duration.ofMillis(100)).until(() -> callsOfRoll() - before > (long) ofEachMember * MEMBERS);
     }
 
     /** Each line's score is the number of its member's calls. Unlike ZRANGE, this command disturbs no count. */
@@ -110,6 +115,7 @@ final class LongRollIT {
 
     @Test
     void aSilentMemberIsNoticedAndRemovedButNoLivingOne() {
+        List<String> living = admittedLines();
         FaultProxy link = nodes.links().to(0);
         join(link.address());
         awaitAdmitted(MEMBERS + 1);
@@ -118,10 +124,9 @@ final class LongRollIT {
 
         await().until(() -> members.getFirst().rollCallObstacle().orElse("").contains("stopped reporting"));
         await().pollInterval(Duration.ofMillis(100))
-                .failFast(() -> members.stream()
-                        .anyMatch(member -> member.takeoverDelay().isPresent()))
                 .until(() -> members.stream()
                         .allMatch(member -> member.rollCallObstacle().isEmpty()));
+        assertThat(admittedLines()).containsExactlyInAnyOrderElementsOf(living);
         assertLeaseOutlastsRestart(MEMBERS);
     }
 
@@ -129,6 +134,7 @@ final class LongRollIT {
     @Test
     @Tag("upgrade")
     void aMemberOfThePreviousReleaseIsAdmittedAndForgotten() {
+        List<String> living = admittedLines();
         String settings = "ttl=default takeover=ROLL_CALL addressLag=0 clusterId=test nodes=" + redis.address();
         try (VersionedMember released = VersionedMember.released(new OwnershipLog(), settings)) {
             assertThat(released.ask("acquire")).isEqualTo("true");
@@ -140,6 +146,6 @@ final class LongRollIT {
         }
 
         awaitAdmitted(MEMBERS);
-        assertThat(members).allMatch(member -> member.takeoverDelay().isEmpty());
+        assertThat(admittedLines()).containsExactlyInAnyOrderElementsOf(living);
     }
 }
