@@ -78,7 +78,7 @@ class MaintenanceIT {
         sentinels.get(2).kill();
         reset(sentinels.get(0));
         Redlock newcomer = awaitVotes(members.connect(on(nodes.addresses()), RedlockOptions.builder()));
-        assertThat(newcomer.tryAcquire("free")).isPresent();
+        Members.assertGetsFreeLock(newcomer);
         reset(sentinels.get(1));
 
         members.assertLasts(term, LEASE);

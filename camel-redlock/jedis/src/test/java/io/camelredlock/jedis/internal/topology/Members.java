@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import java.util.concurrent.atomic.AtomicReference;
+import io.camelredlock.core.Takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
@@ -50,6 +52,18 @@ final class Members implements AutoCloseable, Metrics {
     /** The node timeout leaves room for a busy machine. */
     static RedlockOptionsBuilder options() {
         return RedlockOptions.builder().ttl(TTL).nodeTimeout(TTL.dividedBy(4));
+    }
+
+    /** For tests of the takeover wait, which a roll call would end early. */
+    static RedlockOptionsBuilder guarded() {
+        return options().takeover(Takeover.GUARDED);
+    }
+
+    /** Gives a newcomer time to be admitted, but less than any takeover wait of the default options. */
+    static void assertGetsFreeLock(Redlock engine) {
+        assertThat(engine.acquireAsync(engine.request("free").timeout(Duration.ofSeconds(15)))
+                        .join())
+                .isPresent();
     }
 
     static ConditionFactory patiently() {
@@ -132,6 +146,15 @@ final class Members implements AutoCloseable, Metrics {
 
     long awaitTermAfter(long term) {
         return patiently().until(() -> terms().stream().reduce(0L, Math::max), latest -> latest > term);
+    }
+
+    /** Waits for a term that outlasts any lease from before this call. It may be one that has survived a fault. */
+    void awaitLastingTerm() {
+        AtomicReference<List<Long>> latest = new AtomicReference<>(List.of());
+        patiently().during(TTL.plusSeconds(1)).until(() -> {
+            List<Long> terms = terms();
+            return latest.getAndSet(terms).equals(terms) && !terms.isEmpty();
+        });
     }
 
     /** Asserts that this term, and no other, lasts for the given time. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
+import static io.camelredlock.jedis.internal.topology.Members.guarded;
+import io.camelredlock.core.RedlockOptionsBuilder;
 import static io.camelredlock.jedis.internal.topology.Members.TTL;
 import static io.camelredlock.jedis.internal.topology.Members.awaitCondition;
 import static io.camelredlock.jedis.internal.topology.Members.awaitVotes;
@@ -53,6 +55,7 @@ class MovingAddressIT {
                 .add("log after a promotion", behindAddress(RedisNodes.builder().sentinel(), this::loggedWait))
                 .add("empty server", behindAddress(two, this::emptyServer))
                 .add("unused server", behindAddress(two, this::unusedServer))
+                .add("unused server, with a roll call", behindAddress(two, this::unusedServerKeepsTerm))
                 .add("addressLag=0 although it moves", behindAddress(two, this::falsePromise))
                 .add("replica", behindAddress(two, this::replica))
                 .add("unreachable server", behindAddress(two, this::unreachable))
@@ -72,8 +75,8 @@ class MovingAddressIT {
     private void promotion(RedisNodes nodes, FaultProxy address, Members members) {
         moveAndWait(address, members, () -> nodes.replication().failOver(0));
 
-        Redlock byDefault = awaitVotes(members.connect(on(address.address())));
-        assertThat(byDefault.nodes().get(0).doubtfulFor()).isGreaterThan(Duration.ofSeconds(40));
+        Redlock withoutLag = awaitVotes(members.connect(on(address.address()), guarded()));
+        assertThat(withoutLag.nodes().get(0).doubtfulFor()).isGreaterThan(Duration.ofSeconds(40));
     }
 
     private void loggedWait(RedisNodes nodes, FaultProxy address, Members members) {
@@ -81,19 +84,25 @@ class MovingAddressIT {
         try (JvmProcess member = JvmProcess.of(MemberJvm.class)
                 .jvmOptions(
                         "-XX:TieredStopAtLevel=1",
-                        "-Dorg.slf4j.simpleLogger.log.io.camelredlock.core.internal.takeover.TakeoverDelayReporter=info")
+                        "-Dorg.slf4j.simpleLogger.log.io.camelredlock.core.internal.takeover.TakeoverDelayReporter=info",
+                        "-Dorg.slf4j.simpleLogger.log.io.camelredlock.core.internal.roll.RollLog=info")
                 .arguments(address.address(), "" + TTL.toMillis())
                 .onErrorLine(log::add)
                 .start()) {
             member.send("lead orders");
             patiently().until(() -> nodes.get(0).get("redlock-leader:orders").isPresent());
 
-            address.moveTo(nodes.replication().failOver(0));
+            RedisNode promoted = nodes.replication().failOver(0);
+            address.cut(); // The member misses the roll call.
+            patiently().during(TTL).until(() -> true);
+            address.moveTo(promoted);
+            address.heal();
 
             // The wait is 2 × 4 s + drift + 60 s.
             patiently()
                     .untilAsserted(() -> assertThat(log)
-                            .anyMatch(line -> line.matches(".*failed over.*addressLag.* wait [56]\\d{4} ms.*")));
+                            .anyMatch(line -> line.contains("failed over"))
+                            .anyMatch(line -> line.matches(".* wait [56]\\d{4} ms.*addressLag.*")));
         }
     }
 
@@ -109,15 +118,15 @@ class MovingAddressIT {
                 .until(() -> nodes.get(0).ask(jedis -> jedis.pubsubChannels()).isEmpty());
     }
 
-    /** A blue-green migration with default options. The green server is old enough to have outlived any lock. */
+    /** A blue-green migration with the default times. The green server is old enough to have outlived any lock. */
     private void unusedServer(RedisNodes nodes, FaultProxy address, Members members) {
-
-        long first = members.compete(1, on(address.address()), RedlockOptions.builder());
+        RedlockOptionsBuilder guarded = RedlockOptions.builder().takeover(Takeover.GUARDED);
+        long first = members.compete(1, on(address.address()), guarded);
         patiently().until(() -> Long.parseLong(nodes.get(1).info("uptime_in_seconds")) > 24);
         long start = System.nanoTime();
 
         address.moveTo(nodes.get(1));
-        members.compete(1, on(address.address()), RedlockOptions.builder());
+        members.compete(1, on(address.address()), guarded);
 
         long second = members.awaitTermAfter(first);
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(RedlockOptions.LONGEST_MIXED_TTL);
@@ -128,14 +137,26 @@ class MovingAddressIT {
                 .isFalse();
     }
 
+    /** The newcomer reaches the green server first, and must wait until the leader has brought its key there. */
+    private void unusedServerKeepsTerm(RedisNodes nodes, FaultProxy address, Members members) {
+        long term = members.compete(1, on(address.address()), RedlockOptions.builder());
+        patiently().until(() -> Long.parseLong(nodes.get(1).info("uptime_in_seconds")) > 24);
+
+        address.moveTo(nodes.get(1));
+        members.compete(1, on(address.address()), RedlockOptions.builder());
+
+        members.assertLasts(term, Duration.ofSeconds(25));
+        assertThat(nodes.get(1).get("redlock-leader:orders")).isPresent();
+    }
+
     private static void moveAndWait(FaultProxy address, Members members, Supplier<RedisNode> next) {
         JedisOptionsBuilder options = on(address.address()).addressLag(LAG);
-        long first = members.compete(2, options);
+        long first = members.compete(2, options, guarded());
         RedisNode server = next.get();
         long start = System.nanoTime();
 
         address.moveTo(server);
-        members.compete(1, options);
+        members.compete(1, options, guarded());
 
         long second = members.awaitTermAfter(first);
         assertThat(Duration.ofNanos(System.nanoTime() - start))
