@@ -157,10 +157,10 @@ final class JobsThroughOutageIT {
                 manual.acquireAsync(manual.request("report").timeout(PATIENCE));
         await().until(() -> manual.waiters() > 0);
 
-        first.links.cut(); // The job's member returns last, so the manual run gets the key first.
+        first.links.cut(); // The job's member returns last, so the manual run is there first.
         nodes.get(0).kill();
         nodes.get(0).restartEmpty();
-        await().until(() -> nodes.get(0).get("redlock:report").isPresent());
+        await().until(() -> !nodes.get(0).keys("redlock-node:roll").isEmpty());
         first.links.heal();
 
         await().during(TTL.multipliedBy(4)).until(() -> !byHand.isDone());

@@ -86,6 +86,7 @@ final class ClaimedWorkIT {
 
     private static void heir(Rivals rivals) throws Exception {
         Redlock worker = rivals.member("worker");
+        Redlock adopter = rivals.member("adopter");
         try (LongWork work = LongWork.under(worker, LOCK)) {
             Future<Long> otherThread =
                     elsewhere(() -> worker.use(patient(worker, LOCK), (lease, signal) -> lease.fencingToken()));
@@ -100,7 +101,7 @@ final class ClaimedWorkIT {
             }
             String handover = work.inside(
                     () -> worker.acquire(patient(worker, LOCK)).orElseThrow().handover(TTL));
-            rivals.member("adopter").adopt(handover).release();
+            adopter.adopt(handover).release();
 
             work.assertKeepsOut(otherThread, LONG);
             work.end();

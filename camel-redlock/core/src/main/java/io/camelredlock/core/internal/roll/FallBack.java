@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.internal.roll;
 
-import io.camelredlock.core.spi.Mandate;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.internal.takeover.NodeHistories;
 import io.camelredlock.core.internal.time.LeaseValidity;
 import io.camelredlock.core.internal.time.SteadyClock;
 import io.camelredlock.core.spi.Confirmation;
 import io.camelredlock.core.spi.Evidence;
+import io.camelredlock.core.spi.Mandate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -99,7 +99,8 @@ final class LongRollIT {
 
     private void awaitCalls(int ofEachMember) {
         long before = callsOfRoll();
-        await().pollInterval(Duration.ofMillis(100)).until(() -> callsOfRoll() - before > (long) ofEachMember * MEMBERS);
+        await().pollInterval(Duration.ofMillis(100))
+                .until(() -> callsOfRoll() - before > (long) ofEachMember * MEMBERS);
     }
 
     /** Each line's score is the number of its member's calls. Unlike ZRANGE, this command disturbs no count. */

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import java.util.concurrent.atomic.AtomicReference;
-import io.camelredlock.core.Takeover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
@@ -11,6 +9,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.spi.Metrics;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.JedisOptions;
@@ -28,6 +27,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 

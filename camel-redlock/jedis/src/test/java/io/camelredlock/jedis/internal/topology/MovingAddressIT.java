@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.jedis.internal.topology;
 
-import static io.camelredlock.jedis.internal.topology.Members.guarded;
-import io.camelredlock.core.RedlockOptionsBuilder;
 import static io.camelredlock.jedis.internal.topology.Members.TTL;
 import static io.camelredlock.jedis.internal.topology.Members.awaitCondition;
 import static io.camelredlock.jedis.internal.topology.Members.awaitVotes;
+import static io.camelredlock.jedis.internal.topology.Members.guarded;
 import static io.camelredlock.jedis.internal.topology.Members.on;
 import static io.camelredlock.jedis.internal.topology.Members.options;
 import static io.camelredlock.jedis.internal.topology.Members.patiently;
@@ -14,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
