@@ -40,6 +40,7 @@ final class DayInTheLifeIT {
     private static final String STOP = "INFO This member no longer leads 'orders', and has stopped consuming *";
     private static final String OUTAGE = "WARN Node 127.0.0.1:* gives no vote: *";
     private static final String RECOVERY = "INFO Node 127.0.0.1:* votes again";
+    private static final String ADMISSION = "INFO Node 127.0.0.1:*: the roll call has ended after * ms*";
 
     private final List<String> log = new CopyOnWriteArrayList<>();
     private final List<String> output = new CopyOnWriteArrayList<>();
@@ -50,7 +51,7 @@ final class DayInTheLifeIT {
         try (RedisNodes nodes = RedisNodes.builder().nodes(1).proxied().start();
                 DefaultCamelContext leader = leaderOn(nodes);
                 JvmProcess member = startMember(nodes, settings)) {
-            logs("INFO Member a-* leads 'orders'; this member follows");
+            logs(ADMISSION, "INFO Member a-* leads 'orders'; this member follows");
             leader.stop();
             logs(GAIN, START);
             freeALock(member);
@@ -94,7 +95,12 @@ final class DayInTheLifeIT {
         logs(OUTAGE);
         logs("WARN Lease on [leadership of 'orders'] lost: EXPIRED*", STOP);
         redis.restartEmpty();
-        logs(RECOVERY, "WARN Node 127.0.0.1:*: Redis restarted. If it has forgotten finished work*", GAIN, START);
+        logs(
+                RECOVERY,
+                "WARN Node 127.0.0.1:*: Redis restarted. If it has forgotten finished work*",
+                ADMISSION,
+                GAIN,
+                START);
     }
 
     private void stopWhileWorking(JvmProcess member) {

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
-/** What happens to the only Redis. Each event ends all leases. */
+/**
+ * What happens to the only Redis. Each event outlasts all deadlines, and so ends each term, and each lease whose work
+ * asks for it.
+ */
 enum Event {
     HANG,
     RESTART,
@@ -31,10 +34,7 @@ enum Event {
             this.event = event;
             servers = switch (event) {
                 case SENTINEL ->
-                    RedisNodes.builder()
-                            .sentinel()
-                            .failureTimeout(Duration.ofSeconds(5))
-                            .start();
+                    RedisNodes.builder().sentinel().failureTimeout(HANGS_FOR).start();
                 case ADDRESS ->
                     RedisNodes.builder()
                             .nodes(2)
@@ -61,22 +61,22 @@ enum Event {
             long began = System.nanoTime();
             switch (event) {
                 case HANG -> master.freeze();
-                case RESTART -> {
-                    master.kill();
-                    master.restartEmpty();
-                }
+                case RESTART, SENTINEL -> master.kill();
                 case ADDRESS -> {
                     master.command("FAILOVER");
                     await().atMost(PATIENCE.multipliedBy(3))
                             .until(() -> servers.get(1).info("role").equals("master"));
-                    address.moveTo(servers.get(1));
                 }
-                case SENTINEL -> master.kill();
             }
             meanwhile.call();
-            if (event == HANG) {
-                TimeUnit.NANOSECONDS.sleep(began + HANGS_FOR.toNanos() - System.nanoTime());
-                master.thaw();
+            switch (event) {
+                case HANG -> {
+                    TimeUnit.NANOSECONDS.sleep(began + HANGS_FOR.toNanos() - System.nanoTime());
+                    master.thaw();
+                }
+                case RESTART -> master.restartEmpty();
+                case ADDRESS -> address.moveTo(servers.get(1));
+                case SENTINEL -> {} // The Sentinels promote the replica.
             }
         }
 

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.Takeover;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,11 +63,15 @@ final class Round {
         }
     }
 
-    /** The shortened wait behind an address still exceeds the default timeout of 30 s. */
+    /**
+     * Behind an address, the members do without a roll call, so that their shortened wait still exceeds the default
+     * timeout of 30 s.
+     */
     private TestMember member(Event.Scene scene, String name) throws Exception {
         TestMember member = TestMember.of(scene.nodes(), name);
         if (!hasDefaults) {
             member.service.setMaxTtl(10_000L);
+            member.service.setTakeover(event == Event.ADDRESS ? Takeover.GUARDED : Takeover.ROLL_CALL);
             member.service.getConfiguration().setAddressLag(event == Event.ADDRESS ? 14_000L : 0);
         }
         sources.connect(member.context);
