@@ -124,6 +124,14 @@ final class RedlockClusterServiceAutoConfigurationTest {
                         .returns(WireProtocol.RESP3, RedlockClusterService::getProtocol));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"confirmed", "CONFIRMED"})
+    void theFormerModeConfirmedFailsTheStartAndNamesThePreset(String takeover) {
+        application
+                .withPropertyValues(PREFIX + "nodes=r1:6379", PREFIX + "takeover=" + takeover)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("preset=failover"));
+    }
+
     @Test
     void emptyHealthCheckModeIsUnset() {
         application

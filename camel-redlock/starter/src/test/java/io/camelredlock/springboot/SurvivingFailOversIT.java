@@ -42,7 +42,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 
 /**
- * Two applications with {@code takeover=confirmed} run {@code master:} routes while their Redis fails over again and
+ * Two applications with {@code preset=failover} run {@code master:} routes while their Redis fails over again and
  * again. A timer counts from 1 each time that it starts, so consecutive numbers from one member show that its route
  * never stopped. The cases mostly wait, so they run side by side.
  */
@@ -169,7 +169,7 @@ final class SurvivingFailOversIT {
                     .start();
             master = nodes.get(0);
             address = master.newProxy();
-            settings.setProperty(PREFIX + "takeover", "confirmed");
+            settings.setProperty(PREFIX + "preset", "failover");
             if (!hasSentinels) {
                 settings.setProperty(PREFIX + "address-lag", "10s");
                 nodes.get(1).command("REPLICAOF", master.host(), Integer.toString(master.port()));

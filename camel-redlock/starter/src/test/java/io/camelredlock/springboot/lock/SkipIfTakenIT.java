@@ -92,11 +92,12 @@ final class SkipIfTakenIT extends OneShop {
         }
     }
 
+    /** Only without a roll call does the wait after a restart outlast the short timeout. */
     @Test
     @Tag("lengthy")
     void anOutageAndATakeoverWaitDelayACallOrFailIt() {
         try (RedisNodes own = RedisNodes.start(1);
-                Shop restarted = new Shop(own, beans())) {
+                Shop restarted = new Shop(own, beans(), "camel.cluster.redlock.takeover=guarded")) {
             Reminders reminders = restarted.spring.getBean(Reminders.class);
             own.get(0).kill();
             List<CompletableFuture<Void>> patient = List.of(
