@@ -95,11 +95,10 @@ final class LivingWorkIT {
         RedisNode only = members.nodes.get(0);
         switch (outage) {
             case THREE_RESTART_EMPTY -> members.restartRedis();
-            case ONE_RESTARTS_WITH_DATA ->
-                members.loseLeases(() -> {
-                    only.kill();
-                    only.restart();
-                });
+            case ONE_RESTARTS_WITH_DATA -> {
+                members.loseLeases(only::kill);
+                only.restart();
+            }
             case ONE_HANGS -> {
                 members.loseLeases(only::freeze);
                 only.thaw();

@@ -149,14 +149,13 @@ final class Rivals implements AutoCloseable {
         rivals.add(request(b, uri, name, "rival"));
     }
 
-    /** Restarts all nodes without their data, and returns when the first member has lost its leases. */
+    /** Keeps all nodes down until the first member has lost its leases, and then starts them without their data. */
     void restartRedis() {
-        loseLeases(() -> {
-            nodes.forEach(RedisNode::kill);
-            nodes.forEach(RedisNode::restartEmpty);
-        });
+        loseLeases(() -> nodes.forEach(RedisNode::kill));
+        nodes.forEach(RedisNode::restartEmpty);
     }
 
+    /** Causes a lasting fault, and asks each lease whether it is valid. That question ends a doubt in a loss. */
     void loseLeases(Runnable fault) {
         List<Lease> held = a.component().redlock().admin().leases().stream()
                 .map(LeaseReport::lease)

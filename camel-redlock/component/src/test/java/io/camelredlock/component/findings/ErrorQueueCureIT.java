@@ -38,7 +38,7 @@ final class ErrorQueueCureIT extends LeavingLeader {
         await().until(() -> journal.has("fails") && BROKER.messageCount(cure) == 0);
 
         boolean isCured = !cure.equals("none");
-        assertThat(BROKER.messageCount(errors) > 0).isEqualTo(isCured);
+        await().untilAsserted(() -> assertThat(BROKER.messageCount(errors) > 0).isEqualTo(isCured));
         assertThat(Findings.of(a.context)).isEqualTo(isCured ? List.of() : List.of("work:error-queue-rolled-back"));
     }
 }

@@ -55,8 +55,13 @@ abstract class OneItem {
                 .start();
     }
 
+    /** Ends all locks and terms. They would outlast a flush, after which their holder puts the keys back. */
+    void deleteLeases() {
+        redis.get(0).keys("redlock:*").forEach(key -> redis.get(0).command("DEL", key));
+    }
+
     void loseLock(Exchange exchange) {
-        redis.get(0).flush();
+        deleteLeases();
         Referee.awaitLoss(exchange);
     }
 

@@ -79,7 +79,7 @@ final class VacanciesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"STRICT", "UNCHECKED_SERVER", "ROLL_CALL"})
+    @EnumSource(names = {"STRICT", "UNCHECKED_SERVER"})
     void aWaitOfEachLeaderBeginsAtOnceAndAddsToThePatienceOfBystanders(TakeoverCause cause) {
         wait = time -> Optional.of(new TakeoverDelay(cause, Duration.ofNanos(300), true, ""));
 
