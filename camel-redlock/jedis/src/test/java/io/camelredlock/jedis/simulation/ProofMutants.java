@@ -203,7 +203,7 @@ final class ProofMutants {
             new Mutation(
                     "S-J9 any machine is ours",
                     "LocalProcesses",
-                    "process.startsWith(FAMILY) ? process.substring(FAMILY.length())",
+                    "process.startsWith(ours) ? process.substring(ours.length())",
                     "true ? process.substring(process.lastIndexOf('.') + 1)",
                     "StaleAddressTest#processOfAnotherMachineMayStillRun"),
             new Mutation(
