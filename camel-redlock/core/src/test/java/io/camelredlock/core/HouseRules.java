@@ -78,10 +78,13 @@ public final class HouseRules {
             .resideInAPackage("io.camelredlock.core.internal..")
             .allowEmptyShould(true);
 
+    /** {@code FreshLookUp} must keep pace with the JVM's cache of names, which no ticker drives. */
     @ArchTest
     public static final ArchRule ONLY_THE_TICKER_READS_CLOCKS = noClasses()
             .that()
             .haveNameNotMatching("io\\.camelredlock\\.core\\.internal\\.time\\.(SystemTicker|BootClock.*)")
+            .and()
+            .doNotHaveSimpleName("FreshLookUp")
             .should()
             .accessTargetWhere(readsAClock())
             .allowEmptyShould(true);
