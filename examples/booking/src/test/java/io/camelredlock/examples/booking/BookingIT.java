@@ -7,6 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.jedis.JedisOptions;
+import io.camelredlock.jedis.JedisRedlock;
+import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.net.URI;
@@ -93,8 +97,7 @@ class BookingIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE) // It leaves a takeover wait behind.
-    void anOutageAndTheWaitAfterItAnswer503WithRetryAfter() throws Exception {
+    void anOutageAnswers503AndBookingsGoOnSoonAfterIt() throws Exception {
         int concert = newConcert(1);
         assertThat(bookPatiently(0, newConcert(1)).statusCode()).isEqualTo(201);
 
@@ -102,6 +105,29 @@ class BookingIT {
         assertThat(retryAfter(book(0, concert))).isEqualTo(5);
 
         redis.get(0).restartEmpty();
+        await().atMost(Duration.ofSeconds(15)) // A takeover wait would last 20 s.
+                .until(() -> book(0, concert).statusCode() == 201);
+        assertThat(booked(concert)).isOne();
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE) // It leaves a takeover wait behind.
+    void theWaitForAMemberThatHasVanishedAnswers503WithRetryAfter() throws Exception {
+        int concert = newConcert(1);
+        FaultProxy link = redis.get(0).newProxy();
+        try (Redlock vanishing = JedisRedlock.connect(
+                JedisOptions.builder().nodes(link.address()).build(),
+                RedlockOptions.builder().build())) {
+            vanishing
+                    .acquire(vanishing.request("proof").timeout(Duration.ofMinutes(1)))
+                    .orElseThrow()
+                    .close();
+            link.cut();
+        }
+
+        redis.get(0).kill();
+        redis.get(0).restartEmpty();
+
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(retryAfter(book(0, concert))).isBetween(6L, 21L));
         assertThat(booked(concert)).isZero();
