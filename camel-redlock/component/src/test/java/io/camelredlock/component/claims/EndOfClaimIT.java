@@ -34,7 +34,8 @@ final class EndOfClaimIT extends RivalsFixture {
                 .containsEntry(
                         "member", members.a.component().redlock().options().memberId());
         assertThat(new RedlockAdmin(members.a.context, null, "test").overview().toString())
-                .containsPattern("name=order, claim=true, grant=[^,]*" + holder.get("grant") + "[^}]*route=orders");
+                .containsPattern("name=order, inDoubt=false, claim=true, grant=[^,]*" + holder.get("grant")
+                        + "[^}]*route=orders");
         assertThat(members.journal("order").entries()).containsExactly("begins");
         other.free("order", (String) holder.get("grant"));
         members.awaitRivals();

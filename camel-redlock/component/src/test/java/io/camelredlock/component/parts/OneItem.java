@@ -57,7 +57,9 @@ abstract class OneItem {
 
     /** Ends all locks and terms. They would outlast a flush, after which their holder puts the keys back. */
     void deleteLeases() {
-        redis.get(0).keys("redlock:*").forEach(key -> redis.get(0).command("DEL", key));
+        for (String pattern : List.of("redlock:*", "redlock-leader:*")) {
+            redis.get(0).keys(pattern).forEach(key -> redis.get(0).command("DEL", key));
+        }
     }
 
     void loseLock(Exchange exchange) {
