@@ -65,8 +65,7 @@ final class ReclaimModel extends ExhaustiveModel {
         OVERTAKER_SIGNS,
         SILENT_LINE_RUNS_OUT_A_TICK_EARLY,
         SIGNED_ON_A_HIDDEN_REPLICA,
-        NO_SERVER_IS_SUSPECT,
-        SUSPICION_ENDS_WITH_THE_PROCESS
+        NO_SERVER_IS_SUSPECT
     }
 
     private static final int MEMBERS = 2;
@@ -364,11 +363,11 @@ final class ReclaimModel extends ExhaustiveModel {
     }
 
     private int neededSilence(Line line, boolean isSuspect) {
-        if (line.hasEndedProcess && (!isSuspect || mutants.contains(Mutant.SUSPICION_ENDS_WITH_THE_PROCESS))) {
-            return 0;
-        }
         if (isSuspect && events.contains(Event.PROMOTION)) { // Otherwise the shorter wait only allows more.
             return afterPromotion;
+        }
+        if (line.hasEndedProcess) {
+            return 0;
         }
         return mutants.contains(Mutant.SILENT_LINE_RUNS_OUT_A_TICK_EARLY) ? hold - 1 : hold;
     }

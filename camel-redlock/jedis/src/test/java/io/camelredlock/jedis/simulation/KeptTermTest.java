@@ -257,6 +257,9 @@ class KeptTermTest {
         leader.hearsOnly();
         scene.failOver(0);
         rival.link(0).route().delayAnswers(any -> 0);
+
+        scene.pass(8_000);
+        assertThat(rival.isAdmitted()).isFalse();
         scene.pass(LONG);
         assertThat(rival.term()).isGreaterThan(term);
     }
