@@ -43,6 +43,9 @@ final class LivingMethodIT {
             }
 
             nodes.get(0).kill();
+            // Each getter ends a doubt, so that only claims keep the rivals out.
+            soon().until(() -> first.redlock.admin().leases().stream()
+                    .noneMatch(held -> held.lease().isValid()));
             nodes.get(0).restartEmpty();
 
             soon().until(() -> journal("inner").contains("enters again"));
