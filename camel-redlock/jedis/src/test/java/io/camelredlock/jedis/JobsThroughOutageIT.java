@@ -11,6 +11,7 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
+import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.core.recipes.JobStatus.Event;
 import io.camelredlock.core.recipes.JobStatus.Outcome;
@@ -55,6 +56,7 @@ final class JobsThroughOutageIT {
     private final List<Event> events = new CopyOnWriteArrayList<>();
     private final CountDownLatch mayEnd = new CountDownLatch(1);
     private final List<Member> members = new CopyOnWriteArrayList<>();
+    private final RedlockOptionsBuilder options = Engines.ttl(TTL);
     private RedisNodes nodes = RedisNodes.start(1);
 
     @AfterEach
@@ -171,6 +173,7 @@ final class JobsThroughOutageIT {
     @Test
     @Tag("slow")
     void noRunBeginsBesideOneWhoseExtensionsRedisHasRefused() {
+        options.maxTtl(Duration.ofSeconds(10)).driftFactor(0.03); // The wait after a refusal is half of it.
         Member first = new Member("first").work(run -> {});
         Member second = new Member("second").standBy();
         RedisNode redis = nodes.get(0);
@@ -293,7 +296,7 @@ final class JobsThroughOutageIT {
 
         final String id;
         final NodeLinks links = nodes.links();
-        final Redlock engine = engines.connected(links.addresses(), Engines.ttl(TTL));
+        final Redlock engine = engines.connected(links.addresses(), options);
         final ScheduledJob job = new ScheduledJob(engine, "report", nightly);
         private final CompletableFuture<Lease> lease = new CompletableFuture<>();
 

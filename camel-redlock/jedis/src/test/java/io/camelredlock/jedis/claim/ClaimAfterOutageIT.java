@@ -88,6 +88,7 @@ final class ClaimAfterOutageIT {
                     .add(count + " refuse writes", on.apply(ClaimAfterOutageIT::refuse));
         }
         return all.add("a second restart during the claim", onOne.apply(far(ClaimAfterOutageIT::restartTwice)))
+                .add("a refusal outlasts the lines in the roll", onOne.apply(ClaimAfterOutageIT::refuseLong))
                 .add("the ACL user of the previous manual", onOne.apply(ClaimAfterOutageIT::asReleasedUser))
                 .add(
                         "only an unreleased name waits after a refusal",
@@ -225,6 +226,22 @@ final class ClaimAfterOutageIT {
                     rivals.nodes.stream().anyMatch(node -> node.get(key(LOCK)).isPresent()));
             links.heal();
         });
+    }
+
+    /** Nobody is admitted any more, so a member makes no attempt that Redis could refuse. */
+    private static void refuseLong(Rivals rivals) throws Exception {
+        rivals.tune(options -> options.ttl(TTL_OF_PRESET));
+        Redlock member = rivals.member("member");
+        member.tryAcquire(LOCK).orElseThrow().abandon();
+        refuseWrites(rivals.nodes, true);
+        Engines.pass(member.options().longestHold().plusSeconds(3));
+
+        refuseWrites(rivals.nodes, false);
+
+        await().ignoreExceptions().until(() -> member.tryAcquire("new").isPresent());
+        assertThatThrownBy(() -> member.tryAcquire(LOCK))
+                .isInstanceOf(TakeoverPendingException.class)
+                .hasMessageContaining("refused");
     }
 
     private static void refuseWrites(RedisNodes nodes, boolean refuses) {

@@ -200,11 +200,11 @@ class MovingAddressIT {
     }
 
     private void neverMoves(RedisNodes nodes, FaultProxy address, Members members) {
+        long start = System.nanoTime();
         Redlock engine = members.connect(
                 on(address.address()),
                 RedlockOptions.builder().ttl(Duration.ofMillis(300)).notifications(false));
         awaitVotes(engine);
-        long start = System.nanoTime();
 
         patiently().until(() -> {
             IntStream.range(0, 20).forEach(i -> engine.inspectAsync("load"));
