@@ -13,17 +13,27 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
  * Measures what 200 idle members cost one Redis, by its own count of CPU time. Then Redis restarts empty, and the
- * program measures how long it takes until each member has held a free lock. {@code members=NUMBER} sets their number.
+ * program measures how long it takes until each member has held a free lock. {@code members=NUMBER} and {@code
+ * restarts=NUMBER} set how many.
  */
 final class ManyMembers {
 
-    private static final int RESTARTS = 3;
+    private static final int STARTS_AT_ONCE = 10;
 
-    private ManyMembers() {}
+    private final RedisNodes redis;
+    private final List<Redlock> members;
+    private final Takeover mode;
+
+    private ManyMembers(RedisNodes redis, List<Redlock> members, Takeover mode) {
+        this.redis = redis;
+        this.members = members;
+        this.mode = mode;
+    }
 
     public static void main(String[] arguments) throws InterruptedException, ExecutionException {
         Scale scale = Scale.of(arguments);
@@ -31,10 +41,11 @@ final class ManyMembers {
         for (Takeover mode : List.of(Takeover.ROLL_CALL, Takeover.GUARDED)) {
             List<Redlock> members = new ArrayList<>();
             try (RedisNodes redis = RedisNodes.start(1)) {
-                Stream.generate(new Member(redis.addresses(), mode)::connect)
+                Stream.generate(() -> new Member(redis.addresses(), mode))
                         .limit(Integer.getInteger("members", scale.pick(20, 200)))
+                        .gather(Gatherers.mapConcurrent(STARTS_AT_ONCE, Member::connect))
                         .forEach(members::add);
-                report.add(measure(redis, members, mode, scale));
+                new ManyMembers(redis, members, mode).measure(scale, report);
             } finally {
                 members.forEach(Redlock::close);
             }
@@ -42,32 +53,36 @@ final class ManyMembers {
         report.print();
     }
 
-    private static Row measure(RedisNodes redis, List<Redlock> members, Takeover mode, Scale scale)
-            throws InterruptedException, ExecutionException {
+    private void measure(Scale scale, Report report) throws InterruptedException, ExecutionException {
         Duration settling = Duration.ofSeconds(scale.pick(2, 10));
-        secondsUntilAllAreServed(members);
+        serveAll();
         Thread.sleep(settling);
-        Usage before = Usage.now(redis);
+        Usage idle = Usage.now(redis);
         Thread.sleep(Duration.ofSeconds(scale.pick(5, 30)));
-        Usage after = Usage.now(redis);
-        double seconds = (after.nanos() - before.nanos()) / 1e9;
-        Row row = new Row()
-                .with("takeover", EventCosts.words(mode))
-                .with("members", members.size())
-                .with("redisPercentOfCore", (after.nodeMicros() - before.nodeMicros()) / 1e4 / seconds)
-                .with("scriptsPerSecond", (after.commands() - before.commands()) / seconds);
-        for (int restart = 1; mode.hasRollCall() && restart <= RESTARTS; restart++) {
+        report.add(rowSince(idle, "idle"));
+        for (int restart = 0; mode.hasRollCall() && restart < Integer.getInteger("restarts", 3); restart++) {
             redis.get(0).kill();
             redis.get(0).restartEmpty();
-            row.with("rollCallSeconds" + restart, secondsUntilAllAreServed(members));
+            Usage restarted = Usage.now(redis);
+            serveAll();
+            report.add(rowSince(restarted, "roll call"));
             Thread.sleep(settling);
         }
-        return row;
     }
 
-    private static double secondsUntilAllAreServed(List<Redlock> members)
-            throws InterruptedException, ExecutionException {
-        long startNanos = System.nanoTime();
+    private Row rowSince(Usage before, String phase) {
+        Usage after = Usage.now(redis);
+        double seconds = (after.nanos() - before.nanos()) / 1e9;
+        return new Row()
+                .with("takeover", EventCosts.words(mode))
+                .with("members", members.size())
+                .with("phase", phase)
+                .with("seconds", seconds)
+                .with("redisPercentOfCore", (after.nodeMicros() - before.nodeMicros()) / 1e4 / seconds)
+                .with("scriptsPerSecond", (after.commands() - before.commands()) / seconds);
+    }
+
+    private void serveAll() throws InterruptedException, ExecutionException {
         List<Callable<Redlock>> calls = members.stream()
                 .<Callable<Redlock>>map(member -> () -> {
                     Member.takeFreeLock(member);
@@ -79,6 +94,5 @@ final class ManyMembers {
                 call.get();
             }
         }
-        return (System.nanoTime() - startNanos) / 1e9;
     }
 }

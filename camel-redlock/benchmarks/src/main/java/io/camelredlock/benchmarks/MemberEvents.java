@@ -108,7 +108,7 @@ final class MemberEvents {
 
         static void takeFreeLock(Redlock engine) throws InterruptedException {
             LeaseRequest request = engine.request(UUID.randomUUID().toString()).timeout(Duration.ofMinutes(3));
-            engine.acquire(request).orElseThrow().release();
+            engine.acquire(request).orElseThrow().releaseAsync(); // A release could time out on a busy machine.
         }
     }
 }
