@@ -125,7 +125,10 @@ final class Workload implements AutoCloseable {
     /** Counts work that begins while other work under the same lock runs. */
     private Callable<?> refereed(String lock, Callable<?> work) {
         return () -> {
-            secondHolders.add(holders.merge(lock, 1, Integer::sum) > 1 ? 1 : 0);
+            if (holders.merge(lock, 1, Integer::sum) > 1) {
+                LOG.info("The lock {} has a second holder", lock);
+                secondHolders.increment();
+            }
             try {
                 return work.call();
             } finally {
