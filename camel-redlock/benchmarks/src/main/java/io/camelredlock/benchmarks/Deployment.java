@@ -11,6 +11,8 @@ final class Deployment implements AutoCloseable {
 
     enum Topology {
         ONE_SERVER,
+        /** One server that may evict keys with an expiry. */
+        CACHE,
         /** A master and its replica behind an address that follows the master, as in a managed Redis. */
         ONE_ADDRESS,
         SENTINEL,
@@ -24,7 +26,7 @@ final class Deployment implements AutoCloseable {
         EMPTY_RESTART(Topology.ONE_SERVER),
         FLUSH(Topology.ONE_SERVER),
         /** The server evicts every key that has an expiry. */
-        EVICTION(Topology.ONE_SERVER),
+        EVICTION(Topology.CACHE),
         /** The server freezes for 15 s. */
         HANG(Topology.ONE_SERVER),
         /** No byte passes for 40 s, and then the old connections break. */
@@ -75,6 +77,10 @@ final class Deployment implements AutoCloseable {
         RedisNodes.Builder servers = RedisNodes.builder().unknown().failureTimeout(DETECTION);
         return switch (topology) {
             case ONE_SERVER -> servers.nodes(1).arguments("--appendonly", "yes").start();
+            case CACHE ->
+                servers.nodes(1)
+                        .arguments("--maxmemory", "100mb", "--maxmemory-policy", "volatile-lru")
+                        .start();
             case ONE_ADDRESS -> servers.nodes(2).start();
             case SENTINEL -> servers.sentinel().start();
             case THREE_MASTERS -> servers.nodes(3).start();
@@ -131,7 +137,6 @@ final class Deployment implements AutoCloseable {
     }
 
     private void evict() {
-        master.command("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
         if (master.evict() == 0) {
             throw new IllegalStateException("node " + master + " evicted nothing");
         }

@@ -63,7 +63,8 @@ interface LockingMember extends AutoCloseable {
         static OnRedisson connect(Deployment servers) {
             Config config = new Config();
             switch (servers.topology()) {
-                case ONE_SERVER, ONE_ADDRESS -> config.useSingleServer().setAddress("redis://" + servers.address());
+                case ONE_SERVER, CACHE, ONE_ADDRESS ->
+                    config.useSingleServer().setAddress("redis://" + servers.address());
                 case SENTINEL ->
                     config.useSentinelServers().setMasterName("mymaster").setSentinelAddresses(witnesses(servers));
                 case THREE_SHARDS -> config.useClusterServers().setNodeAddresses(witnesses(servers));
