@@ -41,13 +41,9 @@ final class EventCosts {
             };
         }
 
-        /** Only one node has a roll call, and Redisson has deprecated its lock for several masters. */
-        boolean differsOn(Topology topology) {
-            return switch (this) {
-                case DEFAULT -> true;
-                case GUARDED -> topology != Topology.THREE_MASTERS && topology != Topology.THREE_SHARDS;
-                case REDISSON -> topology != Topology.THREE_MASTERS;
-            };
+        /** Several masters have no roll call, and Redisson has deprecated its lock for them. */
+        boolean runsOn(Topology topology) {
+            return this == DEFAULT || (topology != Topology.THREE_MASTERS && topology != Topology.THREE_SHARDS);
         }
     }
 
@@ -77,7 +73,7 @@ final class EventCosts {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             for (Event event : events) {
-                if (client.differsOn(event.topology())) {
+                if (client.runsOn(event.topology())) {
                     // Starting all servers at once would overload the machine.
                     Deployment servers = new Deployment(event.topology());
                     start.register();

@@ -66,14 +66,14 @@ interface LockingMember extends AutoCloseable {
                 case ONE_SERVER, CACHE, ONE_ADDRESS ->
                     config.useSingleServer().setAddress("redis://" + servers.address());
                 case SENTINEL ->
-                    config.useSentinelServers().setMasterName("mymaster").setSentinelAddresses(witnesses(servers));
-                case THREE_SHARDS -> config.useClusterServers().setNodeAddresses(witnesses(servers));
-                case THREE_MASTERS -> throw new IllegalArgumentException("Redisson has deprecated its RedLock");
+                    config.useSentinelServers().setMasterName("mymaster").setSentinelAddresses(sentinels(servers));
+                case THREE_MASTERS, THREE_SHARDS ->
+                    throw new IllegalArgumentException("Redisson has deprecated its RedLock");
             }
             return new OnRedisson(Redisson.create(config));
         }
 
-        private static List<String> witnesses(Deployment servers) {
+        private static List<String> sentinels(Deployment servers) {
             return servers.nodes().replication().witnesses().stream()
                     .map(RedisNode::address)
                     .map("redis://"::concat)
