@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockIdempotentRepository;
 import io.camelredlock.component.RedlockPolicy;
+import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
@@ -53,6 +54,9 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  */
 @Tag("slow")
 final class DoubtIT {
+
+    @RegisterExtension
+    static final JmsBroker BROKER = new JmsBroker();
 
     @RegisterExtension
     final RedisNodesExtension redis = RedisNodesExtension.of(1);
@@ -306,12 +310,14 @@ final class DoubtIT {
         assertThat(journal.entries()).containsExactly("stored");
     }
 
-    /** One item pauses all the time, one is in a step until Redis is back, and one waits in its queue. */
+    /** Two items pause all the time, one is in a step until Redis is back, and one waits in its queue. */
     @Tag("lengthy")
     @Test
     void onlyAnItemThatWouldBeForgottenOutlastsTheUsualLimit() throws Exception {
         CompletableFuture<?> isBack = new CompletableFuture<>();
+        member.context.addComponent("jms", BROKER.component());
         start(r -> {
+            r.from("jms:paused").to("redlock:jms").process(this::longStep).process(journal.step("jms"));
             r.from("seda:paused").to("redlock:paused").process(this::longStep).process(journal.step("paused"));
             r.from("seda:busy")
                     .to("redlock:busy")
@@ -322,27 +328,25 @@ final class DoubtIT {
                     .process(journal.step("busy"));
             r.from("direct:sender").to("redlock:x?lockName=sent-${body}").to("seda:queued");
             r.from("seda:queued").process(this::longStep).process(journal.step("queued"));
-            r.from("seda:rows")
-                    .transacted("required")
-                    .to("redlock:rows")
+            r.from("seda:rows").transacted("required").to("direct:call");
+            r.from("direct:call")
+                    .to("redlock:x?lockName=${exchangeId}")
                     .process(this::longStep)
-                    .process(journal.step("rows"));
-            r.from("direct:call").to("redlock:call").process(this::longStep).process(journal.step("call"));
+                    .process(journal.step("call"));
         });
-        Stream.of("seda:paused", "seda:busy", "seda:rows", "direct:sender")
-                .forEach(uri -> member.template().sendBody(uri, 1));
+        Stream.of("jms:paused", "seda:paused", "seda:busy", "seda:rows", "direct:sender")
+                .forEach(uri -> member.template().sendBody(uri, "1"));
         member.template().sendBody("direct:sender", 2);
         CompletableFuture<Exchange> call = member.sendAsync("direct:call");
 
-        endStepsInDoubt(5);
+        endStepsInDoubt(6);
         assertThat(call.get(60, TimeUnit.SECONDS).getException()).isInstanceOf(LeaseLostException.class);
         await().pollDelay(Duration.ofSeconds(5)).until(() -> true);
         link.heal();
         isBack.complete(null);
 
-        await().until(() -> member.context.getInflightRepository().size() == 0
-                && journal.entries().size() >= 4);
-        assertThat(journal.entries()).containsExactlyInAnyOrder("paused", "busy", "queued", "queued");
+        await().untilAsserted(() ->
+                assertThat(journal.entries()).containsExactlyInAnyOrder("jms", "paused", "busy", "queued", "queued"));
     }
 
     private void start(LambdaRouteBuilder routes) throws Exception {
