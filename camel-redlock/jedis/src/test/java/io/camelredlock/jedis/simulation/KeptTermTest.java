@@ -258,7 +258,7 @@ class KeptTermTest {
         scene.failOver(0);
         rival.link(0).route().delayAnswers(any -> 0);
 
-        scene.pass(8_000);
+        scene.pass(15_000);
         assertThat(rival.isAdmitted()).isFalse();
         scene.pass(LONG);
         assertThat(rival.term()).isGreaterThan(term);

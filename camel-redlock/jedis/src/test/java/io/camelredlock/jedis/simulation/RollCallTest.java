@@ -409,6 +409,23 @@ class RollCallTest {
     }
 
     @Test
+    void signatureThatVanishesTakesNoNameFromAnAbridgedOne() {
+        ghost("h", "waiting");
+        Contender member = holding(besideGhost());
+        member.link(0).refuse(command -> command.verb() == Verb.RECLAIM);
+        flush(member);
+        ghost("g2", "signed g h");
+        assertWaits(member, 200);
+        member.link(0).refuse(command -> false);
+        assertWaits(member, 1_000);
+        assertThat(scene.lines()).filteredOn(line -> line.contains(" signed ")).hasSize(2);
+
+        scene.callAs("g2", "", 0);
+
+        assertWaits(member, 1_000);
+    }
+
+    @Test
     void memberThatMovesOnUnadmittedEndsNoRollCall() {
         Contender member = besideGhost();
         flush(member);
