@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,13 +118,12 @@ final class TransactionInDoubtIT {
         assertThat(shop.rows("a")).as("the rival's booking").isOne();
     }
 
-    /** The checks run in any order, so several locks make it likely that one comes before the pause. */
-    @ParameterizedTest
-    @ValueSource(strings = {"annotation", "use"})
-    void itRollsBackIfAnotherLockLapsesDuringThePause(String way) {
+    /** The commit checks the locks in the order in which they were taken. */
+    @Test
+    void itRollsBackIfAnEarlierLockLapsesDuringThePause() {
         CompletableFuture<List<Lease>> others = new CompletableFuture<>();
         CompletableFuture<?> call = paused(() -> shop.inTransaction(() -> {
-            IntStream.range(0, 30).forEach(id -> shop.under(way, "b" + id, () -> {}));
+            shop.under("use", "b", () -> {});
             others.complete(leases());
             Shop.unchecked(() -> shop.redlock.use(shop.request("a"), (lease, _) -> {
                 shop.write("a");
