@@ -131,8 +131,8 @@ final class ProofMutants {
             new Mutation(
                     "S-J5 an overtaker removes its line",
                     "LeasesOnRoll",
-                    "!isOvertaker() && entries",
-                    "entries",
+                    "!isOvertaker() && entries.stream().allMatch(entry -> entry.hasEnded)",
+                    "true",
                     "ReclaimScheduleTest#overtakerThatStopsLeavesItsLine"),
             new Mutation(
                     "S-J5 an overtaker never signs again",

@@ -242,14 +242,14 @@ class RollCallTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void stoppingMemberLeavesItsLineOnlyForRunningWork(boolean isWorking) {
+    void stoppingMemberRemovesItsLine(boolean isWorking) {
         Contender member = holding(admitted());
         if (isWorking) {
             member.lease().abandon();
         }
         OrderlyStop.begin(member.engine());
         scene.pass(1_500);
-        assertThat(scene.lines()).hasSize(isWorking ? 1 : 0);
+        assertThat(scene.lines()).isEmpty();
     }
 
     @Test

@@ -135,6 +135,14 @@ final class LeasesOnRoll {
         return !isOvertaker() && entries.stream().allMatch(entry -> isPast(entry.movableUntil));
     }
 
+    /**
+     * Whether the others may forget a member that stops. A lease that it has left to expire does not count, or every
+     * free lock would wait as after a crash.
+     */
+    boolean haveEnded() {
+        return !isOvertaker() && entries.stream().allMatch(entry -> entry.hasEnded);
+    }
+
     private boolean isOvertaker() {
         return hasOvertaken && !isPast(overtakerUntil);
     }
