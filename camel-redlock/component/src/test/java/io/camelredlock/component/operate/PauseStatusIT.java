@@ -111,6 +111,7 @@ final class PauseStatusIT extends OperatedMembers {
         useNodes(1);
         TestMember a = restricted(importer("a"));
         redis.get(0).command("ACL", "SETUSER", "a", missing);
+        a.service.setTakeover(Takeover.GUARDED); // The roll call needs those commands too.
         a.start();
         awaitEntry("a");
         admin(a).pause("orders", "maintenance", null);
