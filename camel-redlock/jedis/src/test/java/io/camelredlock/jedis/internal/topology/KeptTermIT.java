@@ -270,9 +270,9 @@ class KeptTermIT {
         void followerStays() {
             split();
             assertReplaced(members, term);
-            long onOldMaster = members.awaitTermAfter(term);
             moveAddress(next);
-            assertReplaced(members, onOldMaster);
+            awaitExtension(next);
+            members.awaitLastingTerm();
         }
 
         void oldMasterRestartsEmpty() {
