@@ -73,7 +73,7 @@ class ModelAgainstRedisIT {
             ACQUIRE | token, 'PX', ttl                  | token, 'PX', 2 * ttl
             ACQUIRE | 'NX', 'PX'                        | 'PX'
             ACQUIRE | (grantEnd or '0') == '0'          | true
-            ACQUIRE | if unreleasedEnd > 0 then         | if false then
+            ACQUIRE | followsUnreleased and metas[j].counter or | false or
             ACQUIRE | wanted > counter and wanted       | wanted
             ACQUIRE | keysEach, argumentsBefore + argumentsEach | keysEach, argumentsBefore
             EXTEND  | not isAmongArguments(owners[j], tokensAt) | not owners[j]
@@ -94,7 +94,6 @@ class ModelAgainstRedisIT {
             ACQUIRE | counter > floor and counter or floor | counter
             ACQUIRE | fence .. entries                  | storedFloor .. entries
             ACQUIRE | call('PEXPIRE', meta, metaLife)   | do end
-            ACQUIRE | sealedSince or storedUnreleasedEnd | sealedSince
             ACQUIRE | sealedSince or storedUnreleasedEnd | storedUnreleasedEnd
             ACQUIRE | string.find(entries, id, 1, true) | false
             ACQUIRE | if id and not counter then        | if false then
