@@ -114,9 +114,13 @@ class BookingIT {
     @Order(Integer.MAX_VALUE) // It leaves a takeover wait behind.
     void theWaitForAMemberThatHasVanishedAnswers503WithRetryAfter() throws Exception {
         int concert = newConcert(1);
+        assertThat(bookPatiently(0, newConcert(1)).statusCode()).isEqualTo(201);
         FaultProxy link = redis.get(0).newProxy();
         try (Redlock vanishing = JedisRedlock.connect(
-                JedisOptions.builder().nodes(link.address()).build(),
+                JedisOptions.builder()
+                        .nodes(link.address())
+                        .keyPrefix("redlock-booking:")
+                        .build(),
                 RedlockOptions.builder().build())) {
             vanishing
                     .acquire(vanishing.request("proof").timeout(Duration.ofMinutes(1)))

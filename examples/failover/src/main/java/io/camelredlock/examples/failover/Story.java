@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
 
@@ -51,11 +50,16 @@ final class Story {
         stopLeader();
     }
 
-    /** Each promotion ends the lease, and the next leader waits until the old master can support none. */
+    /** The leader keeps its term if the promotion comes before its lease runs out. Otherwise a new term follows. */
     void behindSentinel() {
         for (Kind fault : List.of(Kind.ISOLATED, Kind.DOWN)) {
             RedisNode old = redis.replication().master(0);
-            awaitNextLeader(Trigger.PROMOTION, failOver(old, fault), TTL.plusSeconds(1));
+            long promoted = failOver(old, fault);
+            if (keepsTermBeyond(promoted + TTL.toNanos())) {
+                recording.say(leader.member() + " has kept its term");
+            } else {
+                awaitNextLeader(Trigger.PROMOTION, promoted, TTL.plusSeconds(1));
+            }
             heal(old);
         }
     }
@@ -180,6 +184,16 @@ final class Story {
         return recording.mark("promotion", name(promoted) + " promoted");
     }
 
+    private boolean keepsTermBeyond(long nanos) {
+        MemberProcesses.await(leader.member() + " ticks on or loses its term")
+                .until(() -> recording.lastTick(leader.token()) > nanos || hasLostTerm());
+        return !hasLostTerm();
+    }
+
+    private boolean hasLostTerm() {
+        return recording.events(Kind.LOST).anyMatch(event -> event.token() == leader.token());
+    }
+
     private void heal(RedisNode oldMaster) {
         redis.replication().heal();
         recording.say(name(oldMaster) + " is back as a replica");
@@ -195,10 +209,11 @@ final class Story {
 
     /** Lets the leader tick for this long. No fault is aimed at it meanwhile, so it must keep its lease. */
     private void watch(Duration time) {
-        Callable<Boolean> lost = () -> recording.events(Kind.LOST).anyMatch(event -> event.token() == leader.token());
         ConditionFactory ticking = MemberProcesses.await(leader.member() + " ticks")
                 .pollInterval(Duration.ofMillis(100))
-                .failFast(leader.member() + " lost the leadership although a quorum of the nodes was available", lost);
+                .failFast(
+                        leader.member() + " lost the leadership although a quorum of the nodes was available",
+                        this::hasLostTerm);
         ticking.until(() -> recording.lastTick(leader.token()) > leader.from());
         long end = System.nanoTime() + time.toNanos();
         ticking.until(() -> recording.lastTick(leader.token()) > end);
