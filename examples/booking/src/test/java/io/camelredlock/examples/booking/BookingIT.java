@@ -10,7 +10,6 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
-import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
 import java.io.IOException;
 import java.net.URI;
@@ -115,10 +114,9 @@ class BookingIT {
     void theWaitForAMemberThatHasVanishedAnswers503WithRetryAfter() throws Exception {
         int concert = newConcert(1);
         assertThat(bookPatiently(0, newConcert(1)).statusCode()).isEqualTo(201);
-        FaultProxy link = redis.get(0).newProxy();
         try (Redlock vanishing = JedisRedlock.connect(
                 JedisOptions.builder()
-                        .nodes(link.address())
+                        .nodes(redis.addresses())
                         .keyPrefix("redlock-booking:")
                         .build(),
                 RedlockOptions.builder().build())) {
@@ -126,14 +124,14 @@ class BookingIT {
                     .acquire(vanishing.request("proof").timeout(Duration.ofMinutes(1)))
                     .orElseThrow()
                     .close();
-            link.cut();
+            redis.get(0).kill(); // The member cannot sign off.
         }
 
-        redis.get(0).kill();
         redis.get(0).restartEmpty();
 
+        // The roll call may end at any moment, so the answer names a shorter time than the 5 s of an outage.
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(retryAfter(book(0, concert))).isBetween(6L, 21L));
+                .untilAsserted(() -> assertThat(retryAfter(book(0, concert))).isBetween(1L, 4L));
         assertThat(booked(concert)).isZero();
     }
 
