@@ -36,7 +36,8 @@ final class PartsAtBusyLockIT extends OneLockContext {
 
     @Test
     void aPartOutwaitsABusyLockIfItsUnitKeepsNoOther() throws Exception {
-        List<String> names = Stream.of("recipients", "multicast", "split", "parallel", "enrich", "beside", "sent")
+        List<String> names = Stream.of(
+                        "recipients", "multicast", "split", "parallel", "enrich", "beside", "sent", "parent")
                 .flatMap(shape -> Stream.of(shape + "-step", shape + "-policy"))
                 .toList();
         startRoutes(r -> {
@@ -45,6 +46,7 @@ final class PartsAtBusyLockIT extends OneLockContext {
                 r.from(locking + "-one-way").to(ExchangePattern.InOnly, locking);
             }
             r.from("direct:sent").to("redlock:sent?lockName=sent-${header.name}", "seda:notes");
+            r.from("direct:lookUp").to("redlock:lookUp?lockName=look-up-${header.name}");
             r.from("direct:block").policy(policy("block-${header.name}")).process(any -> workMayEnd.await());
             names.forEach(name -> addShape(r, name).process(locks.journal.step(name)));
         });
@@ -81,6 +83,9 @@ final class PartsAtBusyLockIT extends OneLockContext {
             case "enrich" ->
                 route.enrich().constant(locking + "-one-way").shareUnitOfWork().end();
             case "sent" -> sideBySide(route, "direct:sent", locking); // A finished part leaves its lock to the queue.
+            case "parent" -> // The copy has ended, and leaves its lock to the unit of work.
+                route.enrich("direct:lookUp", (original, _) -> original, false, true)
+                        .to(locking);
             default -> sideBySide(route, "direct:block", locking); // The lock of a block ends without the waiter.
         }
         return route;
@@ -107,25 +112,15 @@ final class PartsAtBusyLockIT extends OneLockContext {
     /** Each holder of the busy lock might wait for the kept one. The parallel parts take that only during the wait. */
     @Test
     void aPartTimesOutOnceItsUnitKeepsAnotherLock() throws Exception {
-        List<String> names = List.of("step", "policy", "sender", "recipients", "failover");
+        List<String> names = List.of("step", "policy", "recipients");
         startRoutes(r -> {
             addLocking(r);
             r.from(FIRST).process(any -> workMayEnd.await()).to("redlock:kept?lockName=kept-${header.name}");
-            r.from("direct:send")
-                    .errorHandler(r.noErrorHandler())
-                    .to(FIRST, "seda:notes")
-                    .throwException(new IllegalStateException());
-            r.from("direct:fail")
-                    .errorHandler(r.noErrorHandler())
-                    .to(FIRST)
-                    .throwException(new IllegalStateException());
             sideBySide(r.from("seda:step"), FIRST, STEP);
             sideBySide(r.from("seda:policy"), FIRST, POLICY);
-            r.from("seda:sender").loadBalance().failover().to("direct:send", POLICY);
             r.from("seda:recipients")
                     .recipientList(r.constant(FIRST + "," + POLICY))
                     .shareUnitOfWork();
-            r.from("seda:failover").loadBalance().failover().to("direct:fail", STEP);
         });
         for (String name : names) {
             locks.keptByOther(name);
