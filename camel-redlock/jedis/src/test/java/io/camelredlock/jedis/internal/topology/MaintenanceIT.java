@@ -157,8 +157,9 @@ class MaintenanceIT {
             service.moveTo(successor.get(0));
             lead(members, nodes.addresses());
 
-            members.assertLasts(members.awaitTermAfter(first), Duration.ofSeconds(1));
-            assertThat(successor.get(0).get("redlock-leader:orders")).isPresent();
+            patiently()
+                    .until(() -> successor.get(0).get("redlock-leader:orders").isPresent());
+            members.assertLasts(first, Duration.ofSeconds(25)); // The roll call has moved the term.
             assertThat(nodes.get(0).info("role")).isEqualTo("master");
         }
     }

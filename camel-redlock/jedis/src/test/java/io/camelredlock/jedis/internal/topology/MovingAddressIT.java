@@ -208,7 +208,7 @@ class MovingAddressIT {
 
         patiently().until(() -> {
             IntStream.range(0, 20).forEach(i -> engine.inspectAsync("load"));
-            return address.connections() > 3;
+            return address.connections() > 5; // The admission by the roll call asks for a check or two.
         });
 
         assertThat(Duration.ofNanos(System.nanoTime() - start))

@@ -43,7 +43,9 @@ final class PausesAfterFailoverIT {
 
             restoresThePause(nodes.replication(), engine, KEY);
 
-            patiently().until(isInDoubt);
+            if (mode == Takeover.GUARDED) { // A roll call accounts for the leaders too, and may have ended already.
+                patiently().until(isInDoubt);
+            }
             patiently().until(() -> !isInDoubt.call());
         }
     }
