@@ -52,7 +52,7 @@ class SimulationTest {
         return switch (figure) {
             case KEY_AND_META_DELETED -> takeover == Takeover.STRICT;
             case GRANTS_WITHOUT_CAUSE_TO_WAIT -> takeover == Takeover.GUARDED;
-            case QUIET_RELEASES -> takeover != Takeover.STRICT;
+            case PASSED_KEYS -> takeover != Takeover.STRICT;
             case DOUBTS, RESUMPTIONS -> takeover == Takeover.GUARDED;
             case WAITS, LATE_MINTS, WORK_OUTLASTED_LEASE -> takeover != Takeover.CLASSIC;
             default ->

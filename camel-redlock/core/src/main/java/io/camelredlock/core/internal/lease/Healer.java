@@ -81,7 +81,7 @@ final class Healer {
             Token token = nodes.newToken();
             tokens.put(node, token);
             keysOnNodes.issued(node, token);
-            return nodes.command(Verb.HEAL, lease.request().resources(), List.of(token), ttl, lease.fences());
+            return nodes.command(Verb.HEAL, lease.request().resources(), List.of(token), ttl, lease.counters());
         }
 
         @Override

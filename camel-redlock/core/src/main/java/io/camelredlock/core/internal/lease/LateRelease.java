@@ -68,7 +68,7 @@ final class LateRelease implements Round.Handler {
         }
         lastRounds[node] = round;
         Duration ttl = nodes.timeout().multipliedBy(2);
-        return nodes.command(Verb.RESUME, request().resources(), lease.copies().current(node), ttl, lease.fences());
+        return nodes.command(Verb.RESUME, request().resources(), lease.copies().current(node), ttl, lease.counters());
     }
 
     /** It names only the token of the RESUME, so it ends the term only where that has succeeded. */
