@@ -25,15 +25,17 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /**
- * The hand-offs per second of one lock that eight callers on each member want, beside Redisson and Spring Integration.
- * It also gives the time of a message that finds the lock free. All members share this JVM and one link with latency,
- * and the routes take turns.
+ * The hand-offs per second of one lock that eight callers on each member want, with short and long work, beside
+ * Redisson and Spring Integration. It also gives the time of a message that finds the lock free. All members share this
+ * JVM and one link with latency, and the routes take turns.
  */
 final class HotKey {
 
     private static final int CALLERS = 8;
     private static final int MEMBERS = 3;
-    private static final Duration WORK = Duration.ofNanos(100_000);
+    private static final Duration SHORT_WORK = Duration.ofNanos(100_000);
+    private static final List<Duration> LONGER_WORK =
+            Stream.of(1, 3, 6, 15).map(Duration::ofMillis).toList();
     private static final Duration EACH_WAY = Duration.ofNanos(250_000);
     private static final Duration TURN = Duration.ofMillis(500);
     private static final List<String> PEERS =
@@ -50,6 +52,7 @@ final class HotKey {
     private final LongAdder holds = new LongAdder();
     private final RedisNodes nodes;
     private final Scale scale;
+    private volatile Duration work = SHORT_WORK;
     private volatile long turnEndNanos = System.nanoTime();
 
     private HotKey(RedisNodes nodes, Scale scale) {
@@ -108,6 +111,12 @@ final class HotKey {
             compete(count, CALLERS, report);
         }
         compete(1, 1, report);
+        for (Duration longer : LONGER_WORK) {
+            work = longer;
+            for (int count = longer.toMillis() > 3 ? MEMBERS : 1; count <= MEMBERS; count++) {
+                compete(count, CALLERS, report);
+            }
+        }
         report.add(new Row().with("route", "PING").with("medianMs", pingMicros(link) / 1e3));
         report.print();
     }
@@ -138,6 +147,7 @@ final class HotKey {
             own.forEach(turn -> times.addAll(turn.times()));
             Row row = new Row()
                     .with("route", route)
+                    .with("workMs", work.toNanos() / 1e6)
                     .with("members", count)
                     .with("callers", callers)
                     .with("perSecond", Runner.median(own.stream().mapToDouble(Turn::perSecond)))
@@ -179,7 +189,7 @@ final class HotKey {
             if (holders.incrementAndGet() > 1) {
                 throw new IllegalStateException("Two callers hold the lock at once.");
             }
-            while (System.nanoTime() - start < WORK.toNanos()) {
+            while (System.nanoTime() - start < work.toNanos()) {
                 Thread.onSpinWait();
             }
             holds.increment();

@@ -148,11 +148,33 @@ enum Mutant {
             "WrongClockTest#tokensGrowAfterAWrongClockAndADataLoss"),
     EARLY_TIMER_ENDS_AN_ACQUISITION(
             "AcquireLoop", "if (isEarly) {", "if (attempts < 0) {", "EarlyTimersTest#aWaiterUsesItsWholeTimeout"),
-    QUIET_RELEASE_WITHOUT_AN_ATTEMPT(
-            "Releaser",
-            "isQuiet = false;",
-            "isQuiet = true;",
-            "StreakTest#anotherMemberWakesIfTheNextInLineLeaves(false, false)"),
+    PASSED_TOKENS_ARE_NOT_RESERVED(
+            "KeyPassing",
+            "new FencingAgreement(top, new BitSet())",
+            "new FencingAgreement(top, full)",
+            "KeyPassingTest#theNextMemberGetsAHigherTokenWhateverTheClockDoes(1, false)"),
+    PASSED_KEY_GETS_A_NEW_DEADLINE(
+            "KeyPassing",
+            "lease.validity(), lease.deadline()",
+            "lease.validity(), lease.validity().deadline(nodes.timers().now())",
+            "KeyPassingTest#theNextLeaseKeepsTheDeadline(1, false)"),
+    PASSED_KEY_FORGETS_THE_COUNTERS(
+            "LeaseState",
+            "counters = onNodes;",
+            "counters = minted;",
+            "KeyPassingTest#theNextLeaseGoesOnAfterADoubt(3, false)"),
+    LOST_KEY_IS_PASSED(
+            "LeaseState",
+            "return LossReasons.RELEASED.equals(loss()) && lastTry == null",
+            "return lastTry == null",
+            "KeyPassingTest#anAbandonedKeyIsNotPassed(1, false)"),
+    EXTENDED_KEY_IS_PASSED("LeaseState", "&& lastTry == null", "", "KeyPassingTest#anExtendedKeyIsNotPassed(3, false)"),
+    FREED_KEY_IS_PASSED("KeyPassing", "spareTokens == 0 || ", "", "KeyPassingTest#aFreedKeyIsNotPassed"),
+    KEY_IS_PASSED_AFTER_A_MOVE(
+            "KeyPassing",
+            "!next.begin(lease.deadline(), false, top)",
+            "false",
+            "KeyPassingTest#noKeyIsPassedAfterAMoveToNewData"),
     STREAK_NEVER_ENDS(
             "Streak",
             "start + length(heard)",
@@ -160,8 +182,8 @@ enum Mutant {
             "StreakTest#aLoneCallerWaitsForOneStreak(1, 0)"),
     STREAK_YIELDS_ONLY_ONCE(
             "MemberRotation",
-            "releases < members",
-            "releases < 2",
+            "isPatient && turnsAhead() > 0",
+            "isPatient && releases < 2",
             "StreakTest#aFarMemberDoesNotStarve(1, 3, 2, 100, 180)"),
     STREAK_USES_UP_COUNTED_ATTEMPTS(
             "AcquireLoop",
