@@ -46,6 +46,7 @@ public final class Benchmarks {
             "BusyPermits",
             "MessageCost",
             "StepCost",
+            "InterfaceCost",
             "StartCost",
             "HotKey");
     private static final Duration LONGEST = Duration.ofHours(1);

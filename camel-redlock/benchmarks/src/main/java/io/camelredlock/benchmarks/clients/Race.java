@@ -39,7 +39,7 @@ public final class Race {
      * Each caller pauses for a random time of up to {@code pause} before each pair, so that the callers come
      * independently.
      */
-    static Lap run(Contestant contestant, int callers, Duration length, Duration pause) {
+    public static Lap run(Contestant contestant, int callers, Duration length, Duration pause) {
         Race race = new Race(pause);
         long cpuBefore = cpuNanos();
         long start = System.nanoTime();
