@@ -23,7 +23,9 @@ final class FencingModel extends ExhaustiveModel {
         /** A node forgets its counter. */
         FORGETFUL_NODE,
         /** The adopter keeps the giver's token. */
-        ADOPTED_TOKEN
+        ADOPTED_TOKEN,
+        /** The holder passes its key with a token that no quorum has reserved. */
+        UNRESERVED_TOKEN
     }
 
     private static final byte REFUSED = -1;
@@ -38,6 +40,7 @@ final class FencingModel extends ExhaustiveModel {
     private final int width;
     private final Set<Mutant> mutants;
     private boolean adopts;
+    private boolean passes;
 
     FencingModel(int nodes, int attempts, Mutant... mutants) {
         this.nodes = nodes;
@@ -51,6 +54,12 @@ final class FencingModel extends ExhaustiveModel {
     /** The last attempt adopts the remaining keys of the first (S-O). */
     FencingModel adopting() {
         adopts = true;
+        return this;
+    }
+
+    /** The last attempt asks for no key. It gets that of the first, with a token that the first has reserved (S-A8). */
+    FencingModel passing() {
+        passes = true;
         return this;
     }
 
@@ -94,8 +103,22 @@ final class FencingModel extends ExhaustiveModel {
         return adopts && attempt == attempts - 1;
     }
 
+    private boolean getsPassedKey(int attempt) {
+        return passes && attempt == attempts - 1;
+    }
+
+    private void reserve(byte[] next, int attempt) {
+        int base = base(attempt);
+        next[base] = RAISING;
+        next[base + 1] = (byte) (token(next, 0) + 1);
+        next[base + 2] = next[base(0) + 2];
+        next[base + 3] = mutants.contains(Mutant.UNRESERVED_TOKEN) ? next[base + 2] : 0;
+        hold(next, attempt);
+    }
+
     private void begin(byte[] state, int attempt) {
-        if (phase(state, attempt) == IDLE && (!isAdoption(attempt) || phase(state, 0) == HELD)) {
+        boolean followsFirst = isAdoption(attempt) || getsPassedKey(attempt);
+        if (phase(state, attempt) == IDLE && (!followsFirst || phase(state, 0) == HELD)) {
             to(state, next -> {
                 next[base(attempt)] = ASKING;
                 for (int other = 0; other < attempts; other++) {
@@ -103,13 +126,16 @@ final class FencingModel extends ExhaustiveModel {
                         next[base(attempt) + 5] |= (byte) (1 << other);
                     }
                 }
+                if (getsPassedKey(attempt)) {
+                    reserve(next, attempt);
+                }
             });
         }
     }
 
     /** The message arrives, however late. */
     private void acquire(byte[] state, int attempt, int node) {
-        if (phase(state, attempt) == IDLE || grantOf(state, attempt, node) != 0) {
+        if (phase(state, attempt) == IDLE || getsPassedKey(attempt) || grantOf(state, attempt, node) != 0) {
             return;
         }
         to(state, next -> {
@@ -174,7 +200,8 @@ final class FencingModel extends ExhaustiveModel {
         }
         to(state, next -> {
             next[base + 4] |= (byte) bit;
-            boolean owns = state[2 * node] == attempt + 1 || mutants.contains(Mutant.RAISE_WITHOUT_OWNER);
+            int owner = getsPassedKey(attempt) ? 1 : attempt + 1;
+            boolean owns = state[2 * node] == owner || mutants.contains(Mutant.RAISE_WITHOUT_OWNER);
             if (owns) {
                 byte counter = (byte) Math.max(state[2 * node + 1], token(state, attempt));
                 next[2 * node + 1] = counter;

@@ -29,15 +29,24 @@ class FencingModelTest {
         assertThat(model.findsViolation()).isFalse();
     }
 
+    @ParameterizedTest(name = "{0} nodes, {1} attempts of which the last gets the key of the first")
+    @CsvSource({"1,4", "2,3", "3,3"})
+    void passedKeyHasATokenOfItsOwn(int nodes, int attempts) {
+        FencingModel model = new FencingModel(nodes, attempts).passing();
+
+        assertThat(model.findsViolation()).isFalse();
+    }
+
     @ParameterizedTest
     @EnumSource(FencingModel.Mutant.class)
     void everyRuleIsNeeded(FencingModel.Mutant mutant) {
-        FencingModel model = new FencingModel(3, 2, mutant);
-        boolean adopting = mutant == FencingModel.Mutant.ADOPTED_TOKEN;
+        FencingModel model = switch (mutant) {
+            case ADOPTED_TOKEN -> new FencingModel(3, 2, mutant).adopting();
+            case UNRESERVED_TOKEN -> new FencingModel(1, 3, mutant).passing();
+            default -> new FencingModel(3, 2, mutant);
+        };
 
-        assertThat((adopting ? model.adopting() : model).findsViolation())
-                .as("a violation with %s", mutant)
-                .isTrue();
+        assertThat(model.findsViolation()).as("a violation with %s", mutant).isTrue();
     }
 
     @Test

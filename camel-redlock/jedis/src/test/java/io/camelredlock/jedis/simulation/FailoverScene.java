@@ -14,6 +14,7 @@ import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
 import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverCause;
+import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.model.ClientClock;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelNode;
@@ -249,6 +250,27 @@ final class FailoverScene {
         /** Takes the lock for work that pauses in doubt, and that claims the lock after a loss. */
         Contender work() {
             return acquire(redlock.options().ttl(), true, "lock");
+        }
+
+        /** Takes the lock as the second caller of a streak, which gets the key of the first (S-A8). */
+        Contender getPassedKey() {
+            LeaseRequest request = redlock.request("lock");
+            CompletableFuture<Optional<Lease>> earlier = redlock.acquireAsync(request);
+            pass(10);
+            CompletableFuture<Optional<Lease>> first = redlock.acquireAsync(request);
+            acquire(redlock.options().ttl());
+            pass(10);
+            earlier.resultNow().orElseThrow().releaseAsync();
+            while (!first.isDone()) {
+                time.pass(Duration.ofNanos(100_000));
+            }
+            pass(1);
+            HeldLease giver = (HeldLease) first.resultNow().orElseThrow();
+            giver.releaseAsync();
+            pass(1);
+            assertThat(((HeldLease) lease()).state().tokens())
+                    .isEqualTo(giver.state().tokens());
+            return this;
         }
 
         private Contender acquire(Duration ttl, boolean canPause, String... names) {

@@ -3,6 +3,7 @@ package io.camelredlock.jedis.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.model.ModelGroup;
 import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.model.ModelWitness;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Directed schedules: for each rule of replicated nodes, the situation that needs it. The referee checks every event.
@@ -42,6 +45,22 @@ class FailoverTest {
         scene.failOver(0);
 
         takesOver(scene, scene.waiter(), 6_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SENTINEL, GUARDED", "SENTINEL, ROLL_CALL", "CLUSTER, GUARDED"})
+    void passedKeyEndsWithTheMandateOfItsGrant(String kind, String takeover) {
+        FailoverScene scene = new FailoverScene(Kind.valueOf(kind), 1);
+        Contender cutOff = scene.join(Takeover.valueOf(takeover));
+        scene.pass(10_000);
+        cutOff.hearsOnly();
+        scene.failOver(0);
+        Contender rival = scene.join(Takeover.valueOf(takeover)).acquire(FailoverScene.MAX_TTL);
+        scene.pass(1_500);
+
+        assertThat(cutOff.getPassedKey().holds()).isTrue();
+
+        takesOver(scene, rival, 12_000);
     }
 
     @Test

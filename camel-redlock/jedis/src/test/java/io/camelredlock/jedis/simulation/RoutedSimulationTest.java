@@ -39,6 +39,7 @@ class RoutedSimulationTest {
                             Figure.CLOCK_STEPPED,
                             Figure.KEY_EVICTED,
                             Figure.EARLY_GRANTS,
+                            Figure.PASSED_KEYS,
                             Figure.LOCKS_KEPT,
                             Figure.TERMS_KEPT,
                             Figure.ORDERLY_STOPS,
