@@ -50,6 +50,14 @@ public final class OwnershipLog {
                 .count();
     }
 
+    /** How often a fencing token was the very next number. Only a passed key has that: a node mints from its clock. */
+    synchronized long passedKeys(String resource) {
+        List<Owned> intervals = inOrder(resource);
+        return IntStream.range(1, intervals.size())
+                .filter(i -> intervals.get(i).token == intervals.get(i - 1).token + 1)
+                .count();
+    }
+
     private List<Owned> inOrder(String resource) {
         return byResource.getOrDefault(resource, List.of()).stream()
                 .sorted(Comparator.comparingLong(Owned::from))

@@ -20,7 +20,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -127,6 +131,7 @@ final class PortableMember {
             case "holds" -> lockToken().isPresent();
             case "force" -> redlock.forceRelease(Resource.lock(LOCK)).wasHeld();
             case "cycle" -> cycle(Integer.parseInt(words[1]));
+            case "crowd" -> crowd(Duration.ofMillis(Long.parseLong(words[1])));
             case "compete" -> compete();
             case "resign" -> resign();
             case "leads" -> sample(LEADERSHIP, election::fencingToken);
@@ -157,6 +162,32 @@ final class PortableMember {
             pause();
         }
         return done;
+    }
+
+    /** Lets eight callers hold the lock briefly, again and again. Returns how often they did. */
+    private int crowd(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        Queue<String> holds = new ConcurrentLinkedQueue<>();
+        try (ExecutorService callers = Executors.newCachedThreadPool()) {
+            for (int caller = 0; caller < 8; caller++) {
+                callers.execute(() -> {
+                    while (System.nanoTime() - end < 0) {
+                        holdBriefly().ifPresent(holds::add);
+                    }
+                });
+            }
+        }
+        holds.forEach(System.out::println);
+        return holds.size();
+    }
+
+    private Optional<String> holdBriefly() {
+        try (Lease lease = redlock.acquireAsync(redlock.request(LOCK)).join().orElseThrow()) {
+            long from = System.nanoTime();
+            LockSupport.parkNanos(100_000);
+            String owned = OWNED + LOCK + " " + lease.fencingToken() + " " + from + " " + System.nanoTime();
+            return lease.isValid() ? Optional.of(owned) : Optional.empty();
+        }
     }
 
     private boolean compete() {
