@@ -13,6 +13,13 @@
       <groupId>org.apache.camel</groupId>
       <artifactId>camel-master</artifactId>
       <version>${camel.elsewhere}</version>
+      <!-- The profile brings the rest of Camel, which may be of a later release. -->
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.camel</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 
