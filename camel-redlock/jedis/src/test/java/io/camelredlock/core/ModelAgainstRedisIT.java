@@ -104,7 +104,7 @@ class ModelAgainstRedisIT {
             ADOPT   | withoutEntry(entries, id, owners[j]) | entries
             INSPECT | math.max(unrecordedEnd, metas[j].grantEnd) | unrecordedEnd
             RESUME  | meta.counter == fenceOf(j)        | true
-            RESUME  | (not owners[j] or metas[j].grantEnd + 2 >= now) | not owners[j]
+            RESUME  | metas[j].grantEnd + 2 >= now | false
             RECLAIM | (owners[j] and 1 or 0)            | 0
             FORCE   | hasVanished(meta) and 0 or grantEnd | 0
             """)

@@ -180,6 +180,10 @@ final class LostCopiesIT {
         Engines.await().until(() -> !losses.isEmpty());
         assertThat(losses.get(0).reason()).isEqualTo(Loss.Reason.TAKEN_OVER);
         assertThat(lease.release()).isEqualTo(Release.TAKEN_OVER);
-        nodes.forEach(node -> assertThat(node.get(KEY)).contains("theirs"));
+        // The late release follows in the background (S-J3).
+        Engines.await()
+                .during(TTL)
+                .untilAsserted(
+                        () -> nodes.forEach(node -> assertThat(node.get(KEY)).contains("theirs")));
     }
 }
