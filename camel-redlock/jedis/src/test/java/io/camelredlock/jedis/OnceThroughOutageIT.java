@@ -4,6 +4,7 @@ package io.camelredlock.jedis;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.recipes.JobRun;
 import io.camelredlock.core.recipes.Once;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -50,7 +52,9 @@ final class OnceThroughOutageIT {
             CompletableFuture<Boolean> isWritten = CompletableFuture.supplyAsync(cleared::finish);
             assertThat(List.of(kept.finish(), isWritten.join())).containsOnly(false);
             assertThat(tick).succeedsWithin(PATIENCE);
-            Engines.await().until(() -> worker.leases() == 0);
+            Engines.await()
+                    .until(() -> Stream.of(cleared.lease(), kept.lease(), run.lease())
+                            .noneMatch(Lease::isValid));
             new Once(other, "cleared").clear();
             awaitThatNodeTakesCopiesAgain(nodes, other);
             link.heal();

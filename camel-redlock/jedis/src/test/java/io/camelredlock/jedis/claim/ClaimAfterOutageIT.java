@@ -101,7 +101,7 @@ final class ClaimAfterOutageIT {
                         Rivals.on(
                                 RedisNodes.builder().sentinel().nodes(1),
                                 hasDefaults,
-                                failOver(ClaimAfterOutageIT::killMaster)))
+                                ClaimAfterOutageIT::outlastSentinels))
                 .add(
                         "Cluster",
                         Rivals.on(
@@ -171,6 +171,14 @@ final class ClaimAfterOutageIT {
     private static Steps failOver(Consumer<Replication> outage) {
         return rivals -> assertWorkOutlasts(
                 rivals.member("worker"), rivals.member("rival"), () -> outage.accept(rivals.nodes.replication()));
+    }
+
+    /** With the default ttl, a roll call would bring the lease through the fail-over. */
+    private static void outlastSentinels(Rivals rivals) throws Exception {
+        if (rivals.hasDefaults()) {
+            rivals.use(options -> options.takeover(Takeover.GUARDED), UnaryOperator.identity());
+        }
+        failOver(ClaimAfterOutageIT::killMaster).run(rivals);
     }
 
     private static void killMaster(Replication shards) {

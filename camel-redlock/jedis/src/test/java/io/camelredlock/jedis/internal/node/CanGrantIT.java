@@ -96,7 +96,7 @@ final class CanGrantIT extends SingleNodeFixture {
     @Test
     void anotherClusterIdIsReportedOnceWithItsCause() {
         Redlock first = Engines.connected(engines.connect(Engines.options().nodes(redis.address()), Engines.ttl(TTL)));
-        assertThat(first.tryAcquire("orders")).isPresent();
+        Engines.hold(first, "prices"); // Its extensions keep the fingerprint alive.
         try (CapturedLog log = new CapturedLog()) {
             String sameNode = redis.address().replace("127.0.0.1", "localhost");
             Redlock second = engines.connect(Engines.options().nodes(sameNode), Engines.ttl(TTL));
