@@ -190,8 +190,13 @@ enum Mutant {
             "pause + Streak.LONGEST_NANOS",
             "pause",
             "StreakTest#aCallerWithFewAttemptsGetsIn(1, 1, 90)"),
+    LAST_IN_LINE_ENDS_THE_STREAK(
+            "AcquireLoop",
+            "own.queue().stayUntilNext(request.resources(), leave)",
+            "false",
+            "HotKeyTest#twoCallersKeepPassingTheKey"),
     NEXT_IN_LINE_COMES_TOO_LATE(
-            "AcquireLoop", "leaveLine(); //", "//", "StreakTest#aHolderThatReleasesAtOnceIsFollowedToo"),
+            "AcquireLoop", "} else { leaveLine(); }", "}", "StreakTest#aHolderThatReleasesAtOnceIsFollowedToo"),
     CALLBACK_WITHOUT_A_THREAD_DROPPED(
             "ListenerQueue",
             "timers.after(RETRY_NANOS, this::submit);",

@@ -164,13 +164,13 @@ final class WaitMutants {
             new Mutation(
                     "S-A6 a cancelled caller leaves the line at once",
                     "AcquireLoop",
-                    "hasSeveralNodes && attempting",
+                    "nodes.size() > 1 && attempting",
                     "attempts < 0",
                     "CancelledAttemptTest#theNextInLineBeginsWhenTheCancelledAttemptHasEnded"),
             new Mutation(
                     "S-A6 the keys of a cancelled attempt turn the next caller away",
                     "AcquireLoop",
-                    "metCancelled && memberId.equals(outcome.holder())",
+                    "metCancelled && nodes.options().memberId().equals(outcome.holder())",
                     "attempts < 0",
                     "CancelledAttemptTest#aSingleAttemptOutlastsACancelledOneThatWins"),
             new Mutation(

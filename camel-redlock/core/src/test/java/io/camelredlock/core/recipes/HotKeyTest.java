@@ -60,6 +60,14 @@ class HotKeyTest {
         }
     }
 
+    @Test
+    void twoCallersKeepPassingTheKey() {
+        Contest contest = new Contest(1, 0.1);
+        contest.join("member", 0.5, 2, false);
+
+        assertThat(contest.meanIdleMillis(HOLDS)).isLessThan(0.25);
+    }
+
     @ParameterizedTest
     @CsvSource({"1,40,50", "3,40,50", "1,10,15", "3,10,15", "1,2,3", "3,2,3", "1,2,2"})
     void workShorterThanARoundTripIsShared(int nodes, double nearMillis, double farMillis) {
