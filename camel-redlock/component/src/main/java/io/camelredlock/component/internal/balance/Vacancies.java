@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.balance;
 
+import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverDelay;
 import java.time.Duration;
 import java.util.BitSet;
@@ -14,11 +15,11 @@ import java.util.Optional;
  * ttl.
  *
  * <p>That time does not run while nobody can act. Without a quorum it stands still, or the first member to return would
- * take everything. When a takeover wait begins, the members first <i>gather</i>: for a quarter of a ttl nobody takes
- * anything, so that each learns who is back, and so its share. That costs nothing, because the wait ends at the same
- * time whenever a member asks. A taker leads only after the wait, so the others step in later by the length of that
- * wait. Only the <i>deputy</i>, who is next in line, does not, so it replaces a failed taker as early as without a
- * wait.
+ * take everything. It also does during a roll call, in which no taker can get its keys. When a takeover wait begins,
+ * the members first <i>gather</i>: for a quarter of a ttl nobody takes anything, so that each learns who is back, and
+ * so its share. That costs nothing, because the wait ends at the same time whenever a member asks. A taker leads only
+ * after the wait, so the others step in later by the length of that wait. Only the <i>deputy</i>, who is next in line,
+ * does not, so it replaces a failed taker as early as without a wait.
  *
  * <p>The caller supplies the time. Not thread-safe.
  */
@@ -30,7 +31,7 @@ final class Vacancies {
     private final long ttlNanos;
     private final Map<Integer, Vacancy> all = new HashMap<>();
     private BitSet overdue = new BitSet();
-    private boolean hasQuorum = true;
+    private boolean canAct = true;
     private boolean wasConnected;
     private boolean hadOutage;
     private boolean gathers;
@@ -56,7 +57,9 @@ final class Vacancies {
         if (isShared && !isWaitShared) {
             gatheringEndNanos = nowNanos + ttlNanos / 4;
         }
-        hasQuorum = reachesQuorum;
+        canAct = reachesQuorum
+                && delay.filter(known -> known.cause() == TakeoverCause.ROLL_CALL)
+                        .isEmpty();
         isWaitShared = isShared;
         waitNanos = wait.map(known -> known.remaining().toNanos()).orElse(0L);
         // Gathering must end early enough for the chosen members to take their keys before the takeover wait ends.
@@ -71,7 +74,7 @@ final class Vacancies {
     /** Notes which namespaces have no leader now, and which of them have had none for too long. */
     void notePlan(BalancePlan plan, BitSet givenUp, long nowNanos) {
         all.keySet().removeIf(namespace -> !plan.leaderless().get(namespace));
-        if (!hasQuorum || gathers) {
+        if (!canAct || gathers) {
             all.clear();
         } else {
             plan.leaderless().stream()
