@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class BlockedLogIT {
 
     @ParameterizedTest
-    @ValueSource(strings = {"outage", "flush", "force", "checkpoint"})
+    @ValueSource(strings = {"outage", "delete", "force", "checkpoint"})
     void theListenerHearsOfALostTermAndFindsItEnded(String way) {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (RedisNodes redis = RedisNodes.start(1);
@@ -46,8 +46,8 @@ final class BlockedLogIT {
 
             if (way.equals("outage")) {
                 redis.get(0).kill();
-            } else if (way.equals("flush")) {
-                redis.get(0).flush();
+            } else if (way.equals("delete")) {
+                redis.get(0).command("DEL", "redlock-leader:orders");
             }
 
             await().untilAsserted(() -> assertThat(lines)

@@ -8,6 +8,7 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.TakeoverPendingException;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
@@ -56,8 +57,12 @@ final class TakeoverWaitIT {
                         scene(scene -> scene.far(70, RedlockOptions.builder().ttl(Duration.ofSeconds(4)))))
                 .add("allkeys-lru costs no wait while nothing is evicted", scene(Scene::allKeys))
                 .add("a forced release delays only its name", scene(Scene::forced))
-                .add("a flush costs a whole wait", scene(scene -> scene.loses(RedisNode::flush)))
-                .add("a restart costs a whole wait", scene(scene -> scene.loses(TakeoverWaitIT::restart)))
+                .add(
+                        "in guarded, a flush costs a whole wait",
+                        scene(scene -> scene.loses(Takeover.GUARDED, RedisNode::flush)))
+                .add(
+                        "in guarded, a restart costs a whole wait",
+                        scene(scene -> scene.loses(Takeover.GUARDED, TakeoverWaitIT::restart)))
                 .add("an eviction under allkeys-lru costs a whole wait", scene(Scene::allKeysEvicted))
                 .tests();
     }
@@ -217,7 +222,7 @@ final class TakeoverWaitIT {
 
         void allKeysEvicted() {
             limitMemory("allkeys-lru");
-            loses(node -> assertThat(node.evict()).isPositive());
+            loses(Takeover.ROLL_CALL, node -> assertThat(node.evict()).isPositive());
         }
 
         void forced() {
@@ -251,14 +256,15 @@ final class TakeoverWaitIT {
             holdsAtOnce(member(), "another");
         }
 
-        void loses(Consumer<RedisNode> loss) {
-            Redlock running = member();
-            holdsAtOnce(member(), "job");
+        void loses(Takeover mode, Consumer<RedisNode> loss) {
+            RedlockOptionsBuilder options = RedlockOptions.builder().takeover(mode);
+            Redlock running = member(address(), options);
+            holdsAtOnce(member(address(), options), "job");
 
             loss.accept(redis);
 
             assertWholeWait(running, "other");
-            assertWholeWait(member(), "another");
+            assertWholeWait(member(address(), options), "another");
         }
 
         private void assertOnlyTheRestIsLeft(Redlock engine) {
