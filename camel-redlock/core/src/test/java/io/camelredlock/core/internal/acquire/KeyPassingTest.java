@@ -20,11 +20,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a holder passes its key to the next caller of its member, and what that lease gets (S-A8). */
 @ExtendWith(MutedLog.class)
@@ -115,6 +119,31 @@ class KeyPassingTest {
         line.cluster.pass(Duration.ofSeconds(30));
 
         assertThat(next.isValid()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aFarNodeThatGrantsAfterThePassingCountsForThePresentLease(int passes) {
+        ModelCluster cluster = new ModelCluster(3);
+        cluster.servers().forEach(server -> server.longest(RedlockOptions.LONGEST_MIXED_TTL));
+        ModelCluster.Member member = cluster.member("busy", RedlockOptions.builder());
+        member.link(2).delay(Duration.ofMillis(3));
+        StreakLine line = new StreakLine(cluster, member, UnaryOperator.identity());
+        List<CompletableFuture<Optional<Lease>>> later = Stream.generate(
+                        () -> member.redlock().acquireAsync(member.redlock().request("stock")))
+                .limit(passes - 1)
+                .toList();
+        Lease present = passed(line);
+        for (CompletableFuture<Optional<Lease>> waiting : later) {
+            present.releaseAsync();
+            present = line.awaitSoon(waiting);
+        }
+        assertThat(line.sent).doesNotContain(Verb.ACQUIRE);
+        cluster.pass(Duration.ofSeconds(1));
+
+        member.link(0).down(true);
+
+        assertThat(cluster.await(present.extendAsync(Duration.ofSeconds(10)))).isGreaterThan(Duration.ofSeconds(9));
     }
 
     @OnEachTopology

@@ -30,8 +30,12 @@ final class StreakLine {
     }
 
     StreakLine(ModelCluster cluster, RedlockOptionsBuilder options, UnaryOperator<LeaseRequest> ofNext) {
+        this(cluster, cluster.member("busy", options), ofNext);
+    }
+
+    StreakLine(ModelCluster cluster, ModelCluster.Member member, UnaryOperator<LeaseRequest> ofNext) {
         this.cluster = cluster;
-        member = cluster.member("busy", options);
+        this.member = member;
         cluster.pass(Duration.ofSeconds(30));
         Redlock redlock = member.redlock();
         Lease earlier = cluster.tryAcquire(member, "stock").orElseThrow();
