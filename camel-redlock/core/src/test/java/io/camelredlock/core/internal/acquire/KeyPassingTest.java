@@ -19,6 +19,8 @@ import io.camelredlock.core.spi.Verb;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -144,6 +146,29 @@ class KeyPassingTest {
         member.link(0).down(true);
 
         assertThat(cluster.await(present.extendAsync(Duration.ofSeconds(10)))).isGreaterThan(Duration.ofSeconds(9));
+    }
+
+    /** 32 nested callers overflow a stack of 256 KB, and the line then hangs. */
+    @Test
+    void callersThatReleaseInTheirCallbackDoNotPileUpOnTheStack() {
+        StreakLine line = reserved(1, false, UnaryOperator.identity());
+        List<Long> depths = new ArrayList<>();
+        for (int caller = 0; caller < 40; caller++) {
+            var _ = line.member
+                    .redlock()
+                    .acquireAsync(line.member.redlock().request("stock"), Runnable::run)
+                    .thenAccept(lease -> {
+                        depths.add(StackWalker.getInstance().walk(Stream::count));
+                        lease.orElseThrow().releaseAsync();
+                    });
+        }
+
+        line.held.releaseAsync();
+        line.next.join().orElseThrow().releaseAsync();
+        line.cluster.pass(Duration.ofMillis(2));
+
+        assertThat(depths).hasSize(40);
+        assertThat(Collections.max(depths) - Collections.min(depths)).isLessThan(250);
     }
 
     @OnEachTopology
