@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.RedlockLeadershipPolicy;
+import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
@@ -117,6 +118,7 @@ final class SurvivingFailOversIT {
 
             for (int count = 0; count < failOvers; count++) {
                 deployment.failOver();
+                deployment.awaitRollCall();
             }
 
             deployment.awaitTicksFrom(deployment.balances ? 2 : 1);
@@ -155,6 +157,7 @@ final class SurvivingFailOversIT {
         private final boolean balances;
         private final RedisNodes nodes;
         private final FaultProxy address;
+        private final List<CamelContext> members = new ArrayList<>();
         private final List<Runnable> stops = new ArrayList<>();
         private final Map<String, List<Tick>> ticks = new ConcurrentHashMap<>();
         private Properties settings = new Properties();
@@ -191,9 +194,11 @@ final class SurvivingFailOversIT {
             properties.setProperty(PREFIX + "member-id", member);
             properties.putIfAbsent(PREFIX + "key-prefix", "redlock:");
             synchronized (Deployment.class) { // Spring Boot sets up the logging of the whole JVM.
-                return launcher == Launcher.CAMEL_MAIN
-                        ? startMain(properties, routes(member))
-                        : startBoot(properties, routes(member));
+                members.add(
+                        launcher == Launcher.CAMEL_MAIN
+                                ? startMain(properties, routes(member))
+                                : startBoot(properties, routes(member)));
+                return members.getLast();
             }
         }
 
@@ -280,6 +285,19 @@ final class SurvivingFailOversIT {
                     .until(() -> NAMESPACES.stream()
                             .allMatch(
                                     namespace -> endOfKey(namespace) > ends.get(NAMESPACES.indexOf(namespace)) + 500));
+        }
+
+        /** A further fail-over would void a running roll call, and so end the terms. */
+        void awaitRollCall() {
+            patiently()
+                    .during(Duration.ofMillis(1_500))
+                    .until(() -> members.stream()
+                            .map(member -> Objects.requireNonNull(member.hasService(RedlockClusterService.class))
+                                    .redlock())
+                            .allMatch(engine -> engine.hasQuorum()
+                                    && engine.takeoverDelay()
+                                            .filter(wait -> wait.cause() == TakeoverCause.ROLL_CALL)
+                                            .isEmpty()));
         }
 
         private long endOfKey(String namespace) {

@@ -14,7 +14,8 @@ import java.util.OptionalLong;
  * @param resource what is held
  * @param memberId the holder's id; empty if another library wrote the key
  * @param grant a short text that names this one grant for {@link Admin#forceRelease}. It is no secret
- * @param fencingToken empty if fencing is off, or if another library wrote the key
+ * @param fencingToken empty if fencing is off, or if another library wrote the key. On a busy lock it can be up to 32
+ *     above that of the holder, whose member reserves tokens for its next callers
  * @param remaining the longest time to live among its keys; {@link LeaseRequest#FOREVER} if one does not expire
  * @param isClaim whether the member has lost its lease in an outage, and only keeps others out until its work ends
  */
