@@ -57,13 +57,9 @@ final class TakeoverWaitIT {
                         scene(scene -> scene.far(70, RedlockOptions.builder().ttl(Duration.ofSeconds(4)))))
                 .add("allkeys-lru costs no wait while nothing is evicted", scene(Scene::allKeys))
                 .add("a forced release delays only its name", scene(Scene::forced))
-                .add(
-                        "in guarded, a flush costs a whole wait",
-                        scene(scene -> scene.loses(Takeover.GUARDED, RedisNode::flush)))
-                .add(
-                        "in guarded, a restart costs a whole wait",
-                        scene(scene -> scene.loses(Takeover.GUARDED, TakeoverWaitIT::restart)))
-                .add("an eviction under allkeys-lru costs a whole wait", scene(Scene::allKeysEvicted))
+                .add("in guarded, a flush costs a whole wait", scene(scene -> scene.loses(RedisNode::flush)))
+                .add("in guarded, a restart costs a whole wait", scene(scene -> scene.loses(TakeoverWaitIT::restart)))
+                .add("in guarded, an eviction under allkeys-lru costs a whole wait", scene(Scene::allKeysEvicted))
                 .tests();
     }
 
@@ -222,7 +218,7 @@ final class TakeoverWaitIT {
 
         void allKeysEvicted() {
             limitMemory("allkeys-lru");
-            loses(Takeover.ROLL_CALL, node -> assertThat(node.evict()).isPositive());
+            loses(node -> assertThat(node.evict()).isPositive());
         }
 
         void forced() {
@@ -256,8 +252,8 @@ final class TakeoverWaitIT {
             holdsAtOnce(member(), "another");
         }
 
-        void loses(Takeover mode, Consumer<RedisNode> loss) {
-            RedlockOptionsBuilder options = RedlockOptions.builder().takeover(mode);
+        void loses(Consumer<RedisNode> loss) {
+            RedlockOptionsBuilder options = RedlockOptions.builder().takeover(Takeover.GUARDED);
             Redlock running = member(address(), options);
             holdsAtOnce(member(address(), options), "job");
 
