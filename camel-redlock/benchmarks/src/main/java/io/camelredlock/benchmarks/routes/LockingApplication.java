@@ -74,7 +74,7 @@ public class LockingApplication {
                 call(caller);
                 return () -> {};
             } catch (Exception failure) {
-                throw new IllegalStateException(failure);
+                throw new IllegalStateException(failure); // The race counts it in the column "failures".
             }
         }
 
