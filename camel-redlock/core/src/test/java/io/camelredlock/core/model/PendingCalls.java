@@ -14,12 +14,10 @@ import java.util.Map;
 /** The calls of one connection that have no answer yet, and the releases that its server may have missed (S-C3). */
 final class PendingCalls {
 
-    private record MissedRelease(Command command, long untilNanos) {}
-
     private final ClientClock client;
     private final List<Call> calls = new ArrayList<>();
     private final Map<Call, Runnable> whenGranted = new HashMap<>();
-    private final List<MissedRelease> releases = new ArrayList<>();
+    private final List<Command> releases = new ArrayList<>();
 
     PendingCalls(ClientClock client) {
         this.client = client;
@@ -59,16 +57,14 @@ final class PendingCalls {
 
     void missed(Command command) {
         if (command.verb().isRelease()) {
-            releases.add(new MissedRelease(command, client.nanos() + command.ttlMillis() * 1_000_000));
+            releases.add(command);
         }
     }
 
-    /** A new connection sends the missed releases first, unless their keys have expired. */
+    /** A new connection sends the missed releases first, however old they are. */
     void repeatReleases(ModelServer server) {
-        for (MissedRelease release : releases) {
-            if (release.untilNanos() - client.nanos() > 0 && !server.isReplica()) {
-                server.execute(release.command());
-            }
+        if (!server.isReplica()) {
+            releases.forEach(server::execute);
         }
         releases.clear();
     }

@@ -4,7 +4,7 @@ package io.camelredlock.jedis.simulation;
 import io.camelredlock.core.mutation.Mutation;
 import java.util.List;
 
-/** Each rule by which a lease proves that nobody has overtaken it, broken once (S-J1 to S-J9). */
+/** Each rule by which a lease proves that nobody has overtaken it, broken once (S-J1 to S-J10). */
 final class ProofMutants {
 
     static final List<Mutation> ALL = List.of(
@@ -62,6 +62,36 @@ final class ProofMutants {
                     "&& !lease.copies().hasLeftClaim()",
                     "",
                     "ClaimRulesTest#abandonedClaimIsLeftToExpire"),
+            new Mutation(
+                    "S-J10 any token releases an expired grant",
+                    "expired.lua",
+                    "not isOurToken(token)",
+                    "not token",
+                    "ReceiptRulesTest#refusedAttemptDoesNotReleaseTheHolder(true)"),
+            new Mutation(
+                    "S-J10 a receipt outlasts a later lease",
+                    "expired.lua",
+                    "counter .. (unreleasedEnd",
+                    "string.sub(receipt, 1, #counter) .. (unreleasedEnd",
+                    "ReceiptRulesTest#laterLeaseKeepsItsKey(true)"),
+            new Mutation(
+                    "S-J10 a receipt clears any end",
+                    "expired.lua",
+                    "(unreleasedEnd or string.format('%.0f', grantEnd))",
+                    "string.sub(receipt, #counter + 1, -33)",
+                    "ReceiptRulesTest#claimThatHasRunOutStaysOnRecord(true)"),
+            new Mutation(
+                    "S-J10 a receipt ends a claim",
+                    "expired.lua",
+                    "or fields[5]",
+                    "",
+                    "ReceiptRulesTest#claimKeepsItsKey(true)"),
+            new Mutation(
+                    "S-J10 several nodes leave receipts",
+                    "acquire.lua",
+                    "if onlyMarker == '' then",
+                    "if false then",
+                    "ReceiptRulesTest#memberWithoutRollCallLeavesNoReceipt(true, 1)"),
             new Mutation(
                     "S-J4 no lease reclaims",
                     "LeaseAdmission",

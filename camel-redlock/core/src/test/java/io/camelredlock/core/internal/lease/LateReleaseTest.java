@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.RedlockOptions;
+import io.camelredlock.core.Takeover;
 import io.camelredlock.core.simulation.MutedLog;
 import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
@@ -41,6 +43,28 @@ final class LateReleaseTest {
         scene.outage(false);
 
         assertThat(scene.within(2, rival).fencingToken()).isGreaterThan(lease.fencingToken());
+    }
+
+    /** S-J10. The rival returns first, and has begun to wait when the release of the attempt arrives. */
+    @Test
+    void anAttemptWhoseReplyTheOutageSwallowsLeavesNoWaitBehind() {
+        scene = new DoubtScene(1, Takeover.ROLL_CALL, RedlockOptions.builder());
+        scene.worker.link(0).loseReplies(true);
+        scene.worker.redlock().acquireAsync(DoubtScene.request(scene.worker).timeout(Duration.ZERO));
+        scene.outage(true);
+        scene.worker.link(0).loseReplies(false);
+        assertThat(scene.cluster.holders("stock")).isOne();
+        CompletableFuture<Optional<Lease>> rival = waiter(scene.rival);
+
+        scene.pass(40);
+        cut(scene.rival, false);
+        scene.pass(5);
+        assertThat(scene.cluster.holders("stock")).isOne();
+        assertThat(rival).isNotDone();
+
+        cut(scene.worker, false);
+
+        assertThat(scene.within(2, rival).isValid()).isTrue();
     }
 
     @Test
