@@ -80,8 +80,7 @@ public class RedlockIdempotentRepository extends ServiceSupport
     @Metadata(description = "The name of the redlock component.", defaultValue = "redlock", label = "advanced")
     private String component = "redlock";
 
-    private final RepositoryBinding repository =
-            new RepositoryBinding(this, new EngineMonitor(this), this::createKeys, () -> maxHold);
+    private final RepositoryBinding repository = new RepositoryBinding(this, new EngineMonitor(this), this::createKeys);
     private volatile @Nullable CamelContext camelContext;
 
     /** Creates a repository whose name must still be set. */

@@ -58,19 +58,12 @@ public record FindingCase(String id, String advice, boolean needsFurtherComponen
             camel.getRegistry().bind("database", new DriverManagerDataSource());
             camel.getRegistry().bind("once", new RedlockIdempotentRepository("inbox"));
             camel.getRegistry().bind("memory", new MemoryIdempotentRepository());
-            camel.getRegistry().bind("brief", briefRepository());
             member.service.setClusterActions(true);
             equipment.accept(camel);
             member.addService().route(TestRoutes.of(builder -> routes.addTo(builder, isCured)));
             camel.start();
             return new RedlockAdmin(camel, null, "a test").findings();
         }
-    }
-
-    private static RedlockIdempotentRepository briefRepository() {
-        RedlockIdempotentRepository brief = new RedlockIdempotentRepository("brief");
-        brief.setMaxHold(360_000);
-        return brief;
     }
 
     @Override

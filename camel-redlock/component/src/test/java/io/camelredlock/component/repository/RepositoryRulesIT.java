@@ -140,20 +140,6 @@ final class RepositoryRulesIT {
                 .allMatch(line -> line.contains("SYNCHRONIZATION_ALWAYS"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"'',1", "master:files:,0"})
-    void letsOnlyALeaderTakeAllFilesInSilence(String prefix, int warnings) throws Exception {
-        RedlockClusterService service = new RedlockClusterService();
-        service.setNodes(REDIS.nodes().addresses());
-        service.setKeyPrefix("redlock:");
-        member.context.addService(service);
-        String uri = prefix + FOLDERS.servers().uri("file", "in", "noop=true&idempotentRepository=#once");
-
-        assertThat(warningsOf(folder(uri)))
-                .filteredOn(line -> line.contains("one member takes all files"))
-                .hasSize(warnings);
-    }
-
     @Test
     void warnsOfALazyConsumer() throws Exception {
         assertThat(warningsOf(r -> IdempotentConsumerIT.once(r).eager(false).stop()))

@@ -7,9 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
-import org.apache.camel.Exchange;
 import org.apache.camel.Route;
-import org.apache.camel.support.ExchangeHelper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,18 +37,6 @@ public final class RouteShapeWarnings {
         }
     }
 
-    public static void handedOverLocksJamQueue(Route route, List<String> names) {
-        if (isFirst(route, "jam")) {
-            LOG.warn(
-                    "adoptOrAcquire in route '{}' keeps waiting for locks that it could not adopt, now for {}. If later"
-                            + " messages in its queue carry those locks, they expire there, and the queue does not recover."
-                            + " Hand over only a name that has one message under way. For names that recur, such as accounts,"
-                            + " release before the send and acquire behind it. This warning appears once for each route",
-                    route.getRouteId(),
-                    SafeText.line(names));
-        }
-    }
-
     static void senderOutlastsMaxHold(@Nullable Route route, List<String> names) {
         if (route != null && isFirst(route, "maxHold")) {
             LOG.warn(
@@ -58,50 +44,6 @@ public final class RouteShapeWarnings {
                             + " that sent it there goes on without the lock. If its later steps need the lock, raise maxHold."
                             + " Otherwise add a release step after the send. This warning appears once for each route",
                     SafeText.line(names),
-                    route.getRouteId());
-        }
-    }
-
-    static void readOnlyTransactionKeepsLock(@Nullable Route route, List<String> names) {
-        if (route != null && isFirst(route, "read-only")) {
-            LOG.warn(
-                    "A read-only transaction keeps the lock {} of route '{}' until it ends, because it could still write."
-                            + " If the lock protects nothing in that transaction, set holdUntilCommit=false on the step or"
-                            + " policy. This warning appears once for each route",
-                    SafeText.line(names),
-                    route.getRouteId());
-        }
-    }
-
-    static void transactionKeepsManyLocks(@Nullable Route route, int count) {
-        if (route != null && isFirst(route, "many")) {
-            LOG.warn(
-                    "A transaction that calls route '{}' keeps {} locks or more until it ends, and this member must extend"
-                            + " them all. Commit in smaller batches, or set holdUntilCommit=false on the step or policy."
-                            + " This warning appears once for each route",
-                    route.getRouteId(),
-                    count);
-        }
-    }
-
-    public static void keysPileUp(@Nullable Route route, int rounds) {
-        if (route != null && isFirst(route, "rounds")) {
-            LOG.warn(
-                    "Route '{}' feeds itself through a queue, and its exchange now carries the keys or ticks of {} rounds."
-                            + " They stay open until the last round, and each round gets slower. Take them inside a"
-                            + " split, and send to the queue afterwards. This warning appears once for each route",
-                    route.getRouteId(),
-                    rounds);
-        }
-    }
-
-    public static void partsHoldAllPermits(Exchange part) {
-        Route route = ExchangeHelper.getRoute(part);
-        if (route != null && isFirst(route, "permits")) {
-            LOG.warn(
-                    "Parallel parts with shareUnitOfWork hold all permits in route '{}', and keep them until the last"
-                            + " part has ended, so further parts time out. Add a release step after the work, use"
-                            + " RedlockPolicy with permits, or remove shareUnitOfWork",
                     route.getRouteId());
         }
     }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePattern;
 import org.apache.camel.Message;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record HandoverOperations(ComponentLocks locks, LockSettings settings) {
 
     /** A running attempt to adopt, with all resources of its string. */
-    record Adoption(List<String> resources, Duration ttl, CompletableFuture<Lease> lease) {
+    record Adoption(List<String> resources, CompletableFuture<Lease> lease) {
 
         @SuppressWarnings("FutureReturnValueIgnored") // a failed adoption has nothing to release
         void giveUp() {
@@ -129,15 +128,12 @@ record HandoverOperations(ComponentLocks locks, LockSettings settings) {
     Adoption beginAdoption(LockStepParameters call, Message message, Duration forAdmission) {
         String text = read(call.handoverHeader(), message);
         List<String> names = new ArrayList<>();
-        AtomicReference<Duration> ttl = new AtomicReference<>();
         try {
             CompletableFuture<Lease> lease = locks.redlock().adoptAsync(text, handed -> {
                 handed.resources().forEach(resource -> names.add(resource.name()));
-                LeaseRequest holding = holdingAs(call, handed);
-                ttl.set(holding.ttl());
-                return holding.timeout(forAdmission);
+                return holdingAs(call, handed).timeout(forAdmission);
             });
-            return new Adoption(List.copyOf(names), Objects.requireNonNull(ttl.get()), lease);
+            return new Adoption(List.copyOf(names), lease);
         } catch (IllegalArgumentException refused) {
             throw new HandoverRefusedException(
                     names.isEmpty() ? Reason.UNREADABLE : Reason.FOREIGN,

@@ -6,7 +6,6 @@ import io.camelredlock.component.internal.steps.IdempotentConsumerStep;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.apache.camel.ExchangePropertyKey;
@@ -31,7 +30,6 @@ public final class RepositoryBinding {
     final IdempotentRepository bean;
     private final EngineMonitor monitor;
     private final Supplier<RepositoryOperations> newKeys;
-    final LongSupplier maxHold;
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable RepositoryOperations keys;
 
@@ -41,15 +39,10 @@ public final class RepositoryBinding {
      */
     private volatile FinishedKeyCache.@Nullable Folder listed;
 
-    public RepositoryBinding(
-            IdempotentRepository bean,
-            EngineMonitor monitor,
-            Supplier<RepositoryOperations> newKeys,
-            LongSupplier maxHold) {
+    public RepositoryBinding(IdempotentRepository bean, EngineMonitor monitor, Supplier<RepositoryOperations> newKeys) {
         this.bean = bean;
         this.monitor = monitor;
         this.newKeys = newKeys;
-        this.maxHold = maxHold;
     }
 
     /** Returns the keys, and creates them at the first call, because Camel may use a repository before it starts it. */

@@ -29,7 +29,7 @@ final class RepositoryRouteCheckTest extends WithoutRedis {
                         .eager(false)
                         .log("works"));
 
-        assertThat(RepositoryRouteCheck.check(once, 1_000, outline))
+        assertThat(RepositoryRouteCheck.check(once, outline))
                 .hasSize(3)
                 .asString()
                 .contains("Set idempotentKey", "with preMove", "with eager=false");
@@ -48,6 +48,6 @@ final class RepositoryRouteCheckTest extends WithoutRedis {
             r.from("direct:send").to("jms:accepted");
         });
 
-        assertThat(RepositoryRouteCheck.check(once, 1_000, outline)).hasSize(warnings);
+        assertThat(RepositoryRouteCheck.check(once, outline)).hasSize(warnings);
     }
 }
