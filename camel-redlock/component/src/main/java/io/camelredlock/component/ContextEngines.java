@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.findings.RouteFindings;
-import io.camelredlock.component.internal.monitor.EngineReport;
-import io.camelredlock.component.internal.monitor.HeldLocksReport;
-import io.camelredlock.component.internal.monitor.OperatorActions;
-import io.camelredlock.component.internal.monitor.SafeText;
+import io.camelredlock.component.internal.admin.findings.RouteFindings;
+import io.camelredlock.component.internal.admin.monitor.EngineReport;
+import io.camelredlock.component.internal.admin.monitor.HeldLocksReport;
+import io.camelredlock.component.internal.admin.monitor.OperatorActions;
+import io.camelredlock.component.internal.admin.monitor.SafeText;
+import io.camelredlock.component.internal.support.engine.CamelEngine;
 import io.camelredlock.core.Redlock;
 import java.util.LinkedHashMap;
 import java.util.List;

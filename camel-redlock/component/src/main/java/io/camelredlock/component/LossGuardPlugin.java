@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.steps.StepInterceptor;
+import io.camelredlock.component.internal.exchange.steps.StepInterceptor;
 import org.apache.camel.CamelContext;
 import org.apache.camel.spi.ContextServicePlugin;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.monitor.ComponentReport;
+import io.camelredlock.component.internal.admin.monitor.ComponentReport;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.camel.api.management.ManagedAttribute;

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.leader.ClusterViews;
-import io.camelredlock.component.internal.monitor.ManagedLocks;
-import io.camelredlock.component.internal.monitor.NamespaceReport;
-import io.camelredlock.component.internal.monitor.OperatorActionLog;
-import io.camelredlock.component.internal.operate.ClusterActions;
+import io.camelredlock.component.internal.admin.monitor.ManagedLocks;
+import io.camelredlock.component.internal.admin.monitor.NamespaceReport;
+import io.camelredlock.component.internal.admin.monitor.OperatorActionLog;
+import io.camelredlock.component.internal.cluster.leader.ClusterViews;
+import io.camelredlock.component.internal.cluster.operate.ClusterActions;
 import java.util.List;
 import java.util.Map;
 import org.apache.camel.api.management.ManagedAttribute;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.leader.NamespaceElection;
-import io.camelredlock.component.internal.monitor.OperatorActionLog;
-import io.camelredlock.component.internal.operate.NamespaceActions;
+import io.camelredlock.component.internal.admin.monitor.OperatorActionLog;
+import io.camelredlock.component.internal.cluster.leader.NamespaceElection;
+import io.camelredlock.component.internal.cluster.operate.NamespaceActions;
 import java.util.List;
 import org.apache.camel.api.management.ManagedAttribute;
 import org.apache.camel.api.management.ManagedOperation;

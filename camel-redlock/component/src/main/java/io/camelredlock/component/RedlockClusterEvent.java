@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.monitor.NamespaceReport;
+import io.camelredlock.component.internal.admin.monitor.NamespaceReport;
 import java.util.EventObject;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.leader.LocalMember;
-import io.camelredlock.component.internal.leader.NamespaceElection;
+import io.camelredlock.component.internal.cluster.leader.LocalMember;
+import io.camelredlock.component.internal.cluster.leader.NamespaceElection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.monitor.EngineMonitor;
-import io.camelredlock.component.internal.outline.FeatureMarkers;
-import io.camelredlock.component.internal.repository.RepositoryBinding;
-import io.camelredlock.component.internal.repository.RepositoryLifecycle;
-import io.camelredlock.component.internal.repository.RepositoryOperations;
-import io.camelredlock.component.internal.repository.RepositorySettings;
-import io.camelredlock.component.internal.steps.StepInterceptor;
+import io.camelredlock.component.internal.admin.monitor.EngineMonitor;
+import io.camelredlock.component.internal.exchange.steps.StepInterceptor;
+import io.camelredlock.component.internal.lock.repository.RepositoryBinding;
+import io.camelredlock.component.internal.lock.repository.RepositoryLifecycle;
+import io.camelredlock.component.internal.lock.repository.RepositoryOperations;
+import io.camelredlock.component.internal.lock.repository.RepositorySettings;
+import io.camelredlock.component.internal.support.routes.FeatureMarkers;
 import java.util.Objects;
 import org.apache.camel.CamelContext;
 import org.apache.camel.CamelContextAware;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.lock.LockNameOption;
-import io.camelredlock.component.internal.outline.StepUris;
+import io.camelredlock.component.internal.lock.common.LockNameOption;
+import io.camelredlock.component.internal.support.routes.StepUris;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.camel.Exchange;

@@ -24,6 +24,7 @@ import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.HouseRules;
 import io.camelredlock.core.Lease;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.camel.Navigate;
 import org.apache.camel.Route;
 import org.apache.camel.spi.GeneratedPropertyConfigurer;
@@ -50,33 +51,24 @@ final class ArchitectureTest {
             .dependOnClassesThat(
                     resideInAPackage("redis.clients..").and(not(simpleNameContaining("RedisCredentials"))));
 
-    private static final List<String> LOWEST_FIRST = List.of(
-            "options",
-            "camel",
-            "engine",
-            "outline",
-            "findings",
-            "balance",
-            "monitor",
-            "drain",
-            "fitness",
-            "master",
-            "leader",
-            "events",
-            "service",
-            "operate",
-            "transaction",
-            "outcome",
-            "copies",
-            "activity",
-            "hold",
-            "work",
-            "outage",
-            "steps",
-            "lock",
-            "schedule",
-            "repository",
-            "setup");
+    private static final List<String> LOWEST_FIRST = Stream.of(
+                    wing("support", "options", "camel", "engine", "routes"),
+                    wing("admin", "findings", "monitor"),
+                    wing("cluster", "balance", "drain", "fitness", "master", "leader", "events", "service", "operate"),
+                    wing(
+                            "exchange",
+                            "transaction",
+                            "completion",
+                            "copies",
+                            "activity",
+                            "hold",
+                            "work",
+                            "outage",
+                            "steps"),
+                    wing("lock", "common", "waits", "operations", "schedule", "repository"),
+                    Stream.of("setup"))
+            .flatMap(folders -> folders)
+            .toList();
 
     @ArchTest
     static final ArchRule FOLDERS_DEPEND_ONE_WAY =
@@ -100,7 +92,7 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_OUTLINES_WALK_ROUTES = noClasses()
             .that()
-            .resideOutsideOfPackage("..internal.outline")
+            .resideOutsideOfPackage("..internal.support.routes")
             .should()
             .accessTargetWhere(WALKS_A_ROUTE);
 
@@ -144,6 +136,10 @@ final class ArchitectureTest {
             .andShould()
             .beAnnotatedWith(Metadata.class)
             .allowEmptyShould(true);
+
+    private static Stream<String> wing(String name, String... folders) {
+        return Stream.of(folders).map(folder -> name + "." + folder);
+    }
 
     private static ArchCondition<JavaField> startWith(String prefix) {
         return new ArchCondition<>("start with " + prefix) {

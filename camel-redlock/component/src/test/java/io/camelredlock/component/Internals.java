@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component;
 
-import io.camelredlock.component.internal.engine.CamelEngine;
-import io.camelredlock.component.internal.events.NamespaceWatch;
-import io.camelredlock.component.internal.leader.ClusterViews;
-import io.camelredlock.component.internal.leader.NamespaceElection;
-import io.camelredlock.component.internal.lock.ComponentLocks;
-import io.camelredlock.component.internal.service.ServiceLifecycle;
+import io.camelredlock.component.internal.cluster.events.NamespaceWatch;
+import io.camelredlock.component.internal.cluster.leader.ClusterViews;
+import io.camelredlock.component.internal.cluster.leader.NamespaceElection;
+import io.camelredlock.component.internal.cluster.service.ServiceLifecycle;
+import io.camelredlock.component.internal.lock.common.ComponentLocks;
+import io.camelredlock.component.internal.support.engine.CamelEngine;
 
 /** Lets the tests in the feature folders reach the package-private parts of the public classes. */
 public final class Internals {

@@ -3,7 +3,7 @@ package io.camelredlock.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.internal.outline.FindingId;
+import io.camelredlock.component.internal.support.routes.FindingId;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

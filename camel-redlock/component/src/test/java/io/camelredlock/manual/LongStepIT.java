@@ -11,7 +11,7 @@ import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.AbortSignal;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
-import io.camelredlock.core.spi.LeaseWatch;
+import io.camelredlock.core.integration.LeaseWatch;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;
 import io.camelredlock.testkit.RedisNodesExtension;

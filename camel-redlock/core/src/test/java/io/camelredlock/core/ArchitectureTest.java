@@ -2,6 +2,7 @@
 package io.camelredlock.core;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -43,6 +44,25 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule NO_DETOUR_LEADS_UPWARDS = HouseRules.rootLeadsToNoLaterFolder(ROOT, LOWEST_FIRST);
+
+    /** The root package, which has the users' types and wires all, is no layer. */
+    @ArchTest
+    static final ArchRule NO_PACKAGE_USES_A_HIGHER_ONE = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("spi")
+            .definedBy("..core.spi")
+            .layer("integration")
+            .definedBy("..core.integration")
+            .layer("internal")
+            .definedBy("..core.internal..")
+            .layer("services")
+            .definedBy("..core.services")
+            .whereLayer("spi")
+            .mayNotAccessAnyLayer()
+            .whereLayer("integration")
+            .mayOnlyAccessLayers("spi")
+            .whereLayer("internal")
+            .mayOnlyAccessLayers("spi", "integration");
 
     @ArchTest
     static final ArchRule THE_ENGINE_USES_NO_RECIPE = classes()

@@ -111,9 +111,7 @@ public final class HouseRules {
             .that()
             .doNotHaveFullyQualifiedName("io.camelredlock.jedis.internal.node.StandaloneThreads")
             .and()
-            .doNotHaveFullyQualifiedName("io.camelredlock.component.internal.engine.PlatformThreads")
-            .and()
-            .doNotHaveFullyQualifiedName("io.camelredlock.component.internal.engine.ThreadParent")
+            .doNotHaveFullyQualifiedName("io.camelredlock.component.internal.support.engine.PlatformThreads")
             .should()
             .accessTargetWhere(makesThreads())
             .allowEmptyShould(true);
@@ -124,7 +122,7 @@ public final class HouseRules {
     @ArchTest
     static final ArchRule EVERY_FAILURE_HAS_A_TYPE = NO_CLASSES_SHOULD_THROW_GENERIC_EXCEPTIONS.allowEmptyShould(true);
 
-    /** Other modules use only a module's root package, and the package {@code spi} of the core. */
+    /** Other modules use only a module's root package, and the core's packages beside {@code internal}. */
     @ArchTest
     static final ArchRule INTERNAL_FOLDERS_ARE_USED_BY_THEIR_MODULE_ALONE = classes()
             .that()
@@ -186,6 +184,8 @@ public final class HouseRules {
         return classes()
                 .that()
                 .resideInAPackage(root + ".internal..")
+                .and()
+                .doNotHaveSimpleName("package-info")
                 .should(new ArchCondition<>("reach no later folder") {
                     @Override
                     public void check(JavaClass user, ConditionEvents events) {
@@ -203,13 +203,13 @@ public final class HouseRules {
                 });
     }
 
-    /** Collects the classes that the user needs, and those that they need if they lie in the root or in spi. */
+    /** Collects the classes that the user needs, and those that they need unless they are internal. */
     private static void collect(JavaClass user, String root, Set<JavaClass> reached) {
         for (Dependency use : user.getDirectDependenciesFromSelf()) {
             JavaClass used = use.getTargetClass().getBaseComponentType();
             if (reached.add(used)
-                    && (used.getPackageName().equals(root)
-                            || used.getPackageName().equals(root + ".spi"))) {
+                    && (used.getPackageName() + ".").startsWith(root + ".")
+                    && !used.getPackageName().contains(".internal")) {
                 collect(used, root, reached);
             }
         }

@@ -3,11 +3,11 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.integration.LeaseWatch;
+import io.camelredlock.core.integration.ThreadLocks.TickEntry;
+import io.camelredlock.core.integration.TickPatience;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.lease.HeldLease;
-import io.camelredlock.core.internal.lease.LossReasons;
-import io.camelredlock.core.spi.ThreadLocks.TickEntry;
-import io.camelredlock.core.spi.TickPatience;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.interleaving.Interleavings;
 import java.time.Duration;
@@ -176,7 +176,7 @@ final class LeaseScenes {
         threads.give("releases", () -> release(lease));
         return () -> {
             Loss loss = lease.loss().orElseThrow();
-            assertThat(results).isEqualTo(LossReasons.isVoluntary(loss) ? List.of() : List.of(loss));
+            assertThat(results).isEqualTo(LeaseWatch.isVoluntary(loss) ? List.of() : List.of(loss));
             assertThat(engine.isTaken()).isFalse();
         };
     }

@@ -3,9 +3,9 @@ package io.camelredlock.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.camelredlock.core.integration.LeaseReport;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
-import io.camelredlock.core.spi.LeaseReport;
 import io.camelredlock.core.spi.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,12 +4,12 @@ package io.camelredlock.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import io.camelredlock.core.integration.Pause;
 import io.camelredlock.core.model.BlockingCall;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
-import io.camelredlock.core.spi.Pause;
-import io.camelredlock.core.spi.Pauses;
+import io.camelredlock.core.services.Pauses;
 import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.List;

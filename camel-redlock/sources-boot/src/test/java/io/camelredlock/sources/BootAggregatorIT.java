@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.benchmarks.routes.Postgres;
 import io.camelredlock.component.RedlockIdempotentRepository;
-import io.camelredlock.component.findings.StoredGroups;
+import io.camelredlock.component.admin.findings.StoredGroups;
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestRoutes;

@@ -10,7 +10,7 @@ import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
-import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.cluster.drain.MasterRouteShutdown;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.camelredlock.sources;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.camelredlock.component.findings.FindingCase;
-import io.camelredlock.component.findings.FindingCases;
+import io.camelredlock.component.admin.findings.FindingCase;
+import io.camelredlock.component.admin.findings.FindingCases;
 import io.camelredlock.component.fixture.DeadNodes;
 import java.io.IOException;
 import java.net.URI;

@@ -9,7 +9,7 @@ import io.camelredlock.component.RedlockLeadershipPolicy;
 import io.camelredlock.component.RouteFinding;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
-import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.cluster.drain.MasterRouteShutdown;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;
 import java.nio.file.Path;

@@ -60,8 +60,8 @@ final class StarterArchitectureTest {
                 .dependOnClassesThat(resideInAPackage("io.camelredlock..internal..")
                         .and(not(resideInAnyPackage(
                                 ROOT + "..",
-                                "io.camelredlock.component.internal.options",
-                                "io.camelredlock.component.internal.transaction"))))
+                                "io.camelredlock.component.internal.support.options",
+                                "io.camelredlock.component.internal.exchange.transaction"))))
                 .check(CLASSES);
     }
 }

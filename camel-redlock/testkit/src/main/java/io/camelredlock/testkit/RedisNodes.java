@@ -315,7 +315,7 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         private List<RedisNode> launch(
                 RedisBackend source, List<ServerSettings> settings, Consumer<Jedis> mark, List<RedisNode> started) {
             List<RedisNode> nodes = source.start(settings).stream()
-                    .map(server -> new RedisNode(server, settings.get(0).password(), mark, proxied))
+                    .map(server -> new RedisNode(server, settings.getFirst().password(), mark, proxied))
                     .toList();
             started.addAll(nodes);
             return nodes;

@@ -12,7 +12,7 @@ import io.camelredlock.component.fixture.LockContext;
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.spi.LeaseReport;
+import io.camelredlock.core.integration.LeaseReport;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
 import java.time.Duration;

@@ -3,7 +3,7 @@ package io.camelredlock.component.entries;
 
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.spi.ThreadLocks;
+import io.camelredlock.core.integration.ThreadLocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -10,7 +10,7 @@ import io.camelredlock.component.fixture.FolderServers;
 import io.camelredlock.component.fixture.Journal;
 import io.camelredlock.component.fixture.TestMember;
 import io.camelredlock.component.fixture.TestRoutes;
-import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.cluster.drain.MasterRouteShutdown;
 import io.camelredlock.testkit.JvmProcess;
 import io.camelredlock.testkit.NodeLinks;
 import io.camelredlock.testkit.RedisNodes;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.TestMember;
-import io.camelredlock.component.internal.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.cluster.drain.MasterRouteShutdown;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;

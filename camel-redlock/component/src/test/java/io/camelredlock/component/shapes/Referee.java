@@ -7,7 +7,7 @@ import static io.camelredlock.component.shapes.Ledger.RIVAL;
 import static io.camelredlock.core.harness.Patience.PATIENCE;
 import static org.awaitility.Awaitility.await;
 
-import io.camelredlock.component.internal.engine.FeatureCounters.Event;
+import io.camelredlock.component.internal.support.engine.FeatureCounters.Event;
 import io.camelredlock.component.shapes.Effects.Effect;
 import io.camelredlock.component.shapes.Shape.Trait;
 import io.camelredlock.component.shapes.ShapeCase.Ending;

@@ -2,7 +2,7 @@
 package io.camelredlock.core.recipes;
 
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.spi.Pause;
+import io.camelredlock.core.integration.Pause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.recipes;
 
+import io.camelredlock.core.services.Marks;
 import io.camelredlock.core.spi.LogEscaping;
-import io.camelredlock.core.spi.Marks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

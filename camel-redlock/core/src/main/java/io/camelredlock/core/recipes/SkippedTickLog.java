@@ -2,7 +2,7 @@
 package io.camelredlock.core.recipes;
 
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.spi.Pause;
+import io.camelredlock.core.integration.Pause;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.spi;
 
-import io.camelredlock.core.Redlock;
 import java.util.List;
 
 /**
@@ -26,7 +25,7 @@ public record Answer(
     /** The reason of a {@link #lost} answer when somebody else has the resource. */
     public static final String OTHER = "other";
 
-    /** The reason of a {@link #lost} answer when an operator removed it ({@link Redlock#forceRelease}). */
+    /** The reason of a {@link #lost} answer when an operator removed it ({@code Redlock.forceRelease}). */
     public static final String FORCED = "forced";
 
     /** The reason of a {@link #grantedNew} answer. */

@@ -33,6 +33,6 @@ public enum MarkAction {
 
     /** Returns the action of a command. */
     public static MarkAction of(Command command) {
-        return values()[command.fences().get(0).intValue()];
+        return values()[command.fences().getFirst().intValue()];
     }
 }

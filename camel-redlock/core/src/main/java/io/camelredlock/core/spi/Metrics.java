@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.core.spi;
 
-import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Loss;
-import io.camelredlock.core.Redlock;
 import io.camelredlock.core.TakeoverCause;
 import io.camelredlock.core.TakeoverPendingException;
 
@@ -13,9 +11,9 @@ import io.camelredlock.core.TakeoverPendingException;
  * <p>The engine calls them concurrently on its own threads, also on its timer and under its locks. So they must be
  * thread-safe and fast. It logs the first exception and ignores the rest.
  *
- * <p>For gauges, read {@link Redlock#leases()}, {@link Redlock#waiters()},
- * {@link Redlock#takeoverDelay()}, {@link Admin#leases()}, {@link Admin#leasesInDoubt()}, {@link Admin#dataChanges} and
- * {@link LeaderElection#isLeader()}.
+ * <p>For gauges, read {@code Redlock.leases()}, {@code Redlock.waiters()},
+ * {@code Redlock.takeoverDelay()}, {@code Admin.leases()}, {@code Admin.leasesInDoubt()}, {@code Admin.dataChanges} and
+ * {@code LeaderElection.isLeader()}.
  */
 public interface Metrics {
 
@@ -47,14 +45,14 @@ public interface Metrics {
     }
 
     /**
-     * An acquisition of a lock has ended. Elections and the leases of {@link Marks} do not count.
+     * An acquisition of a lock has ended. Elections and the leases of {@code Marks} do not count.
      *
      * @param nanos from the call to the result, including any takeover wait
      */
     default void lockWait(Wait result, long nanos) {}
 
     /**
-     * The lease on a lock has ended in any way. Elections and the leases of {@link Marks} do not count.
+     * The lease on a lock has ended in any way. Elections and the leases of {@code Marks} do not count.
      *
      * @param nanos how long this engine held it
      */

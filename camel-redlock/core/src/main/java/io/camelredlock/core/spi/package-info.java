@@ -1,20 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The other modules of camel-redlock reach the engine through these types. <strong>This package is no API</strong>, and
- * any release may change it.
+ * What the engine needs from outside: nodes, clocks and meters. It uses nothing of the engine. <strong>This package is
+ * no API</strong>, and any release may change it.
  *
  * <p>redlock-jedis implements {@link io.camelredlock.core.spi.Node}, with these types:
  *
- * <ul>
- *   <li>what a node receives: {@code Call}, {@code Command}, {@code Verb}, {@code MarkAction} and {@code Token};
- *   <li>how it replies: {@code Answer}, {@code Outcome}, {@code Vote} and {@code NodeListener};
- *   <li>what it says about its server: {@code Evidence}, {@code Incarnation}, {@code ClockSample}, {@code Mandate} and
- *       {@code Confirmation};
- *   <li>how it joins an engine: {@code NodeLists}, {@code Environment}, {@code Ticker} and {@code Scheduler}.
- * </ul>
+ * <pre>
+ * what a node receives            Call, Command, Verb, MarkAction, Token
+ * how it replies                  Answer, Outcome, Vote, NodeListener
+ * what it says about its server   Evidence, Incarnation, ClockSample, Mandate, Confirmation
+ * how it joins an engine          NodeLists, Environment, Ticker, Scheduler, Metrics
+ * </pre>
  *
- * <p>The Camel component and the starter use the other types: for the locks of threads, meters, marks, members, pauses
- * and the operator's view. All modules share the helpers {@code Digests}, {@code LogEscaping} and {@code Waiting}.
+ * <p>All modules share the helpers {@code Digests}, {@code LockNames}, {@code LogEscaping} and {@code Waiting}.
  */
 @NullMarked
 package io.camelredlock.core.spi;

@@ -9,7 +9,7 @@ import io.camelredlock.core.model.BlockingCall;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelServer;
 import io.camelredlock.core.recipes.JobStatus.Event;
-import io.camelredlock.core.spi.Pauses;
+import io.camelredlock.core.services.Pauses;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.spi.LeaseWatch;
+import io.camelredlock.core.integration.LeaseWatch;
 import io.camelredlock.jedis.claim.Rivals.Steps;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.jedis.fixture.FullCache;

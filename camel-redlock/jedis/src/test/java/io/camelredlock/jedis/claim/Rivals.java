@@ -11,7 +11,7 @@ import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
 import io.camelredlock.core.RedlockOptionsBuilder;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.spi.HeldLock;
+import io.camelredlock.core.integration.HeldLock;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.Engines;

@@ -9,7 +9,7 @@ import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.spi.HeldLock;
+import io.camelredlock.core.integration.HeldLock;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.claim.LongWork;

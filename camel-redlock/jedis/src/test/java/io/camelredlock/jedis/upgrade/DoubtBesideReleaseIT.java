@@ -6,7 +6,7 @@ import static io.camelredlock.jedis.fixture.Engines.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.spi.LeaseWatch;
+import io.camelredlock.core.integration.LeaseWatch;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.claim.LongWork;

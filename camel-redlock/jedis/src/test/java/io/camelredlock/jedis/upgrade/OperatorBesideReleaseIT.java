@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.spi.HeldLock;
+import io.camelredlock.core.integration.HeldLock;
 import io.camelredlock.jedis.JedisOptions;
 import io.camelredlock.jedis.JedisRedlock;
 import io.camelredlock.jedis.fixture.Engines;

@@ -8,7 +8,7 @@ import io.camelredlock.component.RedlockAdmin;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;
-import io.camelredlock.core.spi.LeaseWatch;
+import io.camelredlock.core.integration.LeaseWatch;
 import io.camelredlock.springboot.CurrentTick;
 import io.camelredlock.springboot.OncePerTick;
 import io.camelredlock.springboot.WithLock;

@@ -9,7 +9,7 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.LockTakenException;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.spi.ThreadLocks;
+import io.camelredlock.core.integration.ThreadLocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

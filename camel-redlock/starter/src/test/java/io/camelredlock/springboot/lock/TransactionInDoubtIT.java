@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
-import io.camelredlock.core.spi.LeaseReport;
-import io.camelredlock.core.spi.LeaseWatch;
+import io.camelredlock.core.integration.LeaseReport;
+import io.camelredlock.core.integration.LeaseWatch;
 import io.camelredlock.springboot.CurrentLock;
 import io.camelredlock.testkit.FaultProxy;
 import io.camelredlock.testkit.RedisNodes;

@@ -6,7 +6,7 @@ import io.camelredlock.component.RedlockConfigurationConfigurer;
 import io.camelredlock.component.RedlockIdempotentRepositoryConfigurer;
 import io.camelredlock.component.RedlockLeadershipPolicyConfigurer;
 import io.camelredlock.component.RedlockPolicyConfigurer;
-import io.camelredlock.component.internal.options.StrictConfigurer;
+import io.camelredlock.component.internal.support.options.StrictConfigurer;
 import org.apache.camel.spi.ExtendedPropertyConfigurerGetter;
 import org.apache.camel.spi.PropertyConfigurer;
 

@@ -4,9 +4,9 @@ package io.camelredlock.component.internal.setup;
 import static java.util.stream.Collectors.toSet;
 
 import io.camelredlock.component.RedlockClusterService;
-import io.camelredlock.component.internal.options.ContextProperties;
-import io.camelredlock.component.internal.options.OptionValues;
-import io.camelredlock.component.internal.options.UnknownOption;
+import io.camelredlock.component.internal.support.options.ContextProperties;
+import io.camelredlock.component.internal.support.options.OptionValues;
+import io.camelredlock.component.internal.support.options.UnknownOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -9,7 +9,7 @@ import io.camelredlock.component.RedlockClusterService;
 import io.camelredlock.component.RedlockComponent;
 import io.camelredlock.component.RedlockConfiguration;
 import io.camelredlock.component.fixture.CamelRelease;
-import io.camelredlock.component.internal.options.CapturedLog;
+import io.camelredlock.component.internal.support.options.CapturedLog;
 import io.camelredlock.jedis.WireProtocol;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@
 package io.camelredlock.core.internal.admin;
 
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.integration.HeldLock;
 import io.camelredlock.core.internal.acquire.InspectRound;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.round.NodeGroup;
@@ -10,7 +11,6 @@ import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.spi.Answer;
 import io.camelredlock.core.spi.Command;
-import io.camelredlock.core.spi.HeldLock;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.core.spi.Vote;
 import java.util.Collections;

@@ -2,14 +2,14 @@
 package io.camelredlock.core.internal.admin;
 
 import io.camelredlock.core.Resource;
+import io.camelredlock.core.integration.HeldLock;
+import io.camelredlock.core.integration.LockList;
 import io.camelredlock.core.internal.concurrent.InlineSerialExecutor;
 import io.camelredlock.core.internal.round.NodeGroup;
 import io.camelredlock.core.internal.round.QuorumFailure;
 import io.camelredlock.core.internal.round.Round;
 import io.camelredlock.core.internal.round.Votes;
 import io.camelredlock.core.spi.Command;
-import io.camelredlock.core.spi.HeldLock;
-import io.camelredlock.core.spi.LockList;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.core.spi.Vote;
 import io.camelredlock.core.spi.Waiting;
@@ -102,7 +102,7 @@ public final class LockScan {
     /** Returns whether the node has another page. */
     private boolean read(int node, Vote page) {
         page.answer().members().forEach(entry -> found.add(new Resource(Resource.Space.LOCK, entry.id())));
-        cursors[node] = page.answer().fences().get(0);
+        cursors[node] = page.answer().fences().getFirst();
         timeouts[node] = 0;
         finished.set(node, cursors[node] == 0);
         return cursors[node] != 0;

@@ -5,7 +5,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.TakeoverDelay;
 import io.camelredlock.core.TakeoverPendingException;
-import io.camelredlock.core.spi.ThreadLocks;
+import io.camelredlock.core.integration.ThreadLocks;
 import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,12 +2,12 @@
 package io.camelredlock.core.internal.hold;
 
 import io.camelredlock.core.Lease;
+import io.camelredlock.core.integration.LeaseWatch;
+import io.camelredlock.core.integration.ThreadLocks;
+import io.camelredlock.core.integration.TickPatience;
 import io.camelredlock.core.internal.concurrent.FailureGuard;
 import io.camelredlock.core.internal.lease.HeldLease;
 import io.camelredlock.core.internal.lease.LossReasons;
-import io.camelredlock.core.spi.LeaseWatch;
-import io.camelredlock.core.spi.ThreadLocks;
-import io.camelredlock.core.spi.TickPatience;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -2,8 +2,8 @@
 package io.camelredlock.core.internal.lease;
 
 import io.camelredlock.core.Loss;
+import io.camelredlock.core.integration.LeaseWatch;
 import io.camelredlock.core.internal.listener.UserCallbacks;
-import io.camelredlock.core.spi.LeaseWatch;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ record HeldLeaseWatch(LeaseState state, UserCallbacks callbacks) implements Leas
     @Override
     public void onLoss(Consumer<Loss> action) {
         state.onEnd(loss -> {
-            if (!LossReasons.isVoluntary(loss)) {
+            if (!LeaseWatch.isVoluntary(loss)) {
                 callbacks.newQueue(state).add(() -> action.accept(loss));
             }
         });

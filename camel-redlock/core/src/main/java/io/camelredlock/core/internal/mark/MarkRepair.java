@@ -55,7 +55,7 @@ final class MarkRepair implements Round.Handler {
 
     private void note(Vote vote, int node) {
         List<Long> found = vote.answer().fences();
-        numbers[node] = found.isEmpty() ? NO_MARK : found.get(0);
+        numbers[node] = found.isEmpty() ? NO_MARK : found.getFirst();
         highest = Math.max(highest, numbers[node]);
     }
 

@@ -2,7 +2,7 @@
 package io.camelredlock.core.internal.pause;
 
 import io.camelredlock.core.Resource;
-import io.camelredlock.core.spi.Pause;
+import io.camelredlock.core.integration.Pause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

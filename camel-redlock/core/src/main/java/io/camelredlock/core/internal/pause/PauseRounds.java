@@ -209,11 +209,11 @@ public final class PauseRounds {
     /** Merges the answer to a command that had the digest of this copy. */
     private void learn(int node, Copy known, Answer answer) {
         List<String> words = answer.members().stream().map(Answer.Member::id).toList();
-        if (words.get(0).equals(known.digest())) {
+        if (words.getFirst().equals(known.digest())) {
             copies[node] = known;
             return;
         }
-        Copy stored = new Copy(words.get(0), new HashSet<>(words.subList(1, words.size())));
+        Copy stored = new Copy(words.getFirst(), new HashSet<>(words.subList(1, words.size())));
         boolean hasNews = false;
         for (String text : stored.lines()) {
             hasNews |= !copies[node].lines().contains(text) && merge(node, text);

@@ -12,7 +12,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.RedlockClosedException;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.spi.ThreadLocks;
+import io.camelredlock.core.integration.ThreadLocks;
 import io.camelredlock.core.spi.Verb;
 import java.time.Duration;
 import java.util.concurrent.Future;

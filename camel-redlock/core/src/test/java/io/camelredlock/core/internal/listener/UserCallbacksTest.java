@@ -8,6 +8,7 @@ import io.camelredlock.core.LeaseLostException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.Release;
 import io.camelredlock.core.model.ModelCluster;
+import io.camelredlock.core.services.SystemEnvironment;
 import io.camelredlock.core.spi.Environment;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -113,7 +114,7 @@ class UserCallbacksTest {
             threads.add(task);
             return new Thread(() -> {});
         };
-        Environment environment = Environment.system(factory, task -> {
+        Environment environment = SystemEnvironment.create(factory, task -> {
             throw new RejectedExecutionException("the queue is full");
         });
         threads.clear();

@@ -8,7 +8,7 @@ import io.camelredlock.core.Resource;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
-import io.camelredlock.core.spi.Marks;
+import io.camelredlock.core.services.Marks;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.ElectionListener;
 import io.camelredlock.core.LeaderElection;
+import io.camelredlock.core.integration.Pause;
 import io.camelredlock.core.model.BlockingCall;
 import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelServer;
-import io.camelredlock.core.spi.Pause;
-import io.camelredlock.core.spi.Pauses;
+import io.camelredlock.core.services.Pauses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ package io.camelredlock.core.internal.pause;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.camelredlock.core.spi.Pause;
+import io.camelredlock.core.integration.Pause;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;

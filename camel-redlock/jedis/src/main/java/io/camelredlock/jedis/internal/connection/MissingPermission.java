@@ -38,7 +38,7 @@ public final class MissingPermission extends JedisDataException {
     }
 
     private static String missing(String message, JedisOptions options, Credentials user) {
-        String cell = options.nodes().get(0).contains("-cluster://") ? "{?m}" : "";
+        String cell = options.nodes().getFirst().contains("-cluster://") ? "{?m}" : "";
         String prefix = options.keyPrefix();
         String names = prefix.endsWith(":") ? prefix.substring(0, prefix.length() - 1) : prefix;
         String line = "; allow it by ACL SETUSER " + user + " ";

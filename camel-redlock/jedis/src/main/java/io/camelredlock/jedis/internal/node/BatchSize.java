@@ -35,7 +35,7 @@ final class BatchSize {
     /** An answer that takes longer than {@code longestNanos} is of no use. */
     BatchSize(long longestNanos) {
         this.longestNanos = longestNanos;
-        this.floor = (int) Math.max(SMALLEST, Math.min(ScriptCallGrouping.LARGEST, longestNanos / 8 / COMMAND_NANOS));
+        this.floor = Math.clamp(longestNanos / 8 / COMMAND_NANOS, SMALLEST, ScriptCallGrouping.LARGEST);
     }
 
     int get() {

@@ -78,7 +78,7 @@ final class NodeHealth {
     /** The server refused the command for a reason that applies to every grant. */
     void refused(Command asked, String reason) {
         if (asked.verb() == Verb.ACQUIRE) {
-            space = asked.resources().get(0).space();
+            space = asked.resources().getFirst().space();
         }
         refusal = reason;
         warningAfterTrial = "";

@@ -120,13 +120,14 @@ public final class Pipeline {
             }
         }
         if (write.hasInfo()) {
-            answerWithEvidence(write.entries().get(0).command(), awaitingEvidence);
+            answerWithEvidence(write.entries().getFirst().command(), awaitingEvidence);
         }
         writes.removeFirst();
         if (isRepeating()) {
             sinceRejection.addAll(write.entries());
         }
-        return new Result(write.entries().size(), data.now() - write.entries().get(0).sentNanos, refusal, hasGranted);
+        return new Result(
+                write.entries().size(), data.now() - write.entries().getFirst().sentNanos, refusal, hasGranted);
     }
 
     /** Sends the rejected commands again in their order, once nothing is in flight. Returns whether it has written. */
@@ -161,13 +162,13 @@ public final class Pipeline {
                 entries, entry -> entry.call, (one, other) -> sharesCalls && scripts.canShare(one, other));
         boolean hasInfo = false;
         for (List<CallInFlight> group : groups) {
-            hasInfo |= scripts.isEvidence(group.get(0).command().verb());
+            hasInfo |= scripts.isEvidence(group.getFirst().command().verb());
         }
         writes.addLast(new Write(entries, groups, hasInfo, sendsHashes)); // First, because sending may fail.
         for (List<CallInFlight> group : groups) {
             List<Call> calls = new ArrayList<>(group.size());
             group.forEach(entry -> calls.add(entry.call));
-            group.get(0).sentNanos = data.now(); // Before each call, because a full buffer flushes itself.
+            group.getFirst().sentNanos = data.now(); // Before each call, because a full buffer flushes itself.
             connection.sendCommand(scripts.call(calls, sendsHashes));
         }
         if (hasInfo) {
@@ -184,7 +185,7 @@ public final class Pipeline {
             sharesCalls = false;
             group.forEach(this::postpone);
         } else {
-            failed(group.get(0), error);
+            failed(group.getFirst(), error);
         }
     }
 
@@ -198,12 +199,12 @@ public final class Pipeline {
 
     private void replied(List<CallInFlight> group, @Nullable Object reply, List<CallInFlight> awaitingEvidence) {
         long receivedNanos = data.now();
-        Verb verb = group.get(0).command().verb();
+        Verb verb = group.getFirst().command().verb();
         List<ScriptReply> replies = scripts.replies(verb, group.size(), reply);
         for (int i = 0; i < group.size(); i++) {
             CallInFlight entry = group.get(i);
             entry.reply = replies.get(i);
-            entry.sentNanos = group.get(0).sentNanos;
+            entry.sentNanos = group.getFirst().sentNanos;
             entry.receivedNanos = receivedNanos;
             if (entry.reply.isError()) {
                 failed(entry, connection.explain(new JedisDataException(entry.reply.rest())));

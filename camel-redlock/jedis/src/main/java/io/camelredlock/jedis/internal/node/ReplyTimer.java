@@ -49,7 +49,7 @@ final class ReplyTimer {
         this.voteNanos = voteNanos;
         this.longestSilenceNanos = longestSilenceNanos;
         this.firstTimeoutNanos = Math.max(SHORTEST_TIMEOUT_NANOS, MISSED_VOTES * voteNanos);
-        this.stepNanos = Math.max(SHORTEST_STEP_NANOS, Math.min(voteNanos / 8, LONGEST_STEP_NANOS));
+        this.stepNanos = Math.clamp(voteNanos / 8, SHORTEST_STEP_NANOS, LONGEST_STEP_NANOS);
         this.timeoutNanos = firstTimeoutNanos;
         this.lastReplyNanos = ticker.nanosNotAhead();
     }

@@ -39,7 +39,7 @@ public final class ScriptCallGrouping {
             }
             for (; at < groups.size(); at++) {
                 List<T> group = groups.get(at);
-                if (group.size() < LARGEST && canShare.test(callOf.apply(group.get(0)), call)) {
+                if (group.size() < LARGEST && canShare.test(callOf.apply(group.getFirst()), call)) {
                     break;
                 }
             }

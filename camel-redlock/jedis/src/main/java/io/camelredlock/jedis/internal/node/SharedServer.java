@@ -53,7 +53,7 @@ public final class SharedServer {
     /** Rewrites an adoption so that it also accepts a key which the other node has already moved to the new token. */
     private static Command repeatable(Command adopt) {
         List<Token> tokens = new ArrayList<>(adopt.tokens());
-        tokens.add(tokens.get(0));
+        tokens.add(tokens.getFirst());
         return new Command(Verb.ADOPT, adopt.resources(), tokens, adopt.ttlMillis(), adopt.fences(), adopt.member());
     }
 

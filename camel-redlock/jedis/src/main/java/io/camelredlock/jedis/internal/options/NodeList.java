@@ -23,7 +23,7 @@ public record NodeList(String option, List<NodesOptionEntry> entries, List<UrlLo
         List<Login> logins = Stream.concat(urls.stream(), previous.urls.stream())
                 .map(url -> url.completedBy(options))
                 .toList();
-        Login first = logins.isEmpty() ? options : logins.get(0);
+        Login first = logins.isEmpty() ? options : logins.getFirst();
         String lists = previous.entries.isEmpty() ? option : option + " and " + previous.option;
         if (!logins.stream().allMatch(first::hasCredentialsOf)) {
             throw new IllegalArgumentException("the URLs in " + lists + " differ in username or password;"

@@ -22,7 +22,7 @@ public record NodesOptionEntry(Kind kind, List<NodeAddress> addresses, String ma
     }
 
     public boolean tls() {
-        return addresses.get(0).tls();
+        return addresses.getFirst().tls();
     }
 
     /** Identifies the entry, with or without TLS and in whatever order the user wrote its addresses. */
@@ -30,9 +30,9 @@ public record NodesOptionEntry(Kind kind, List<NodeAddress> addresses, String ma
         List<String> sorted =
                 addresses.stream().map(NodeAddress::toString).sorted().toList();
         return switch (kind) {
-            case ADDRESS -> sorted.get(0);
+            case ADDRESS -> sorted.getFirst();
             case SENTINEL -> String.join("+", sorted) + "#" + masterName;
-            case CLUSTER -> sorted.get(0) + "/cluster";
+            case CLUSTER -> sorted.getFirst() + "/cluster";
         };
     }
 
@@ -42,7 +42,7 @@ public record NodesOptionEntry(Kind kind, List<NodeAddress> addresses, String ma
         String scheme = tls() ? "rediss" : "redis";
         String hosts = addresses.stream().map(NodeAddress::toString).collect(joining(","));
         return switch (kind) {
-            case ADDRESS -> addresses.get(0).uri();
+            case ADDRESS -> addresses.getFirst().uri();
             case SENTINEL -> scheme + "-sentinel://" + hosts + "#" + masterName;
             case CLUSTER -> scheme + "-cluster://" + hosts;
         };

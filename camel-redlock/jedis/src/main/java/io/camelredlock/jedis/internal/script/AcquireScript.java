@@ -35,7 +35,7 @@ final class AcquireScript extends GrantingScript {
      */
     @Override
     List<Resource> alsoReads(Command command) {
-        Resource first = command.resources().get(0);
+        Resource first = command.resources().getFirst();
         return command.resources().size() == 1 && first.space() == Space.ONCE
                 ? List.of(new Resource(Space.MARK, first.name()))
                 : List.of();

@@ -19,7 +19,7 @@ final class ForceReleaseScript extends VerbScript {
 
     @Override
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
-        return withKeepMillis(calls.get(0).command(), engine, flag(engine.notifications()));
+        return withKeepMillis(calls.getFirst().command(), engine, flag(engine.notifications()));
     }
 
     @Override

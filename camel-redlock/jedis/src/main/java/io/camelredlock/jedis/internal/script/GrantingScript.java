@@ -26,7 +26,7 @@ abstract class GrantingScript extends VerbScript {
 
     @Override
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
-        Command command = calls.get(0).command();
+        Command command = calls.getFirst().command();
         return withKeepMillis(command, engine, command.ttlMillis(), command.member());
     }
 

@@ -25,7 +25,7 @@ final class ListLocksScript extends VerbScript {
 
     @Override
     void addArguments(Call call, List<Object> arguments) {
-        arguments.add(Long.toUnsignedString(call.command().fences().get(0)));
+        arguments.add(Long.toUnsignedString(call.command().fences().getFirst()));
     }
 
     @Override

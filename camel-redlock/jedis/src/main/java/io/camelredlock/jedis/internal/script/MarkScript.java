@@ -24,7 +24,7 @@ final class MarkScript extends VerbScript {
 
     @Override
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
-        return List.of(calls.get(0).command().ttlMillis());
+        return List.of(calls.getFirst().command().ttlMillis());
     }
 
     @Override

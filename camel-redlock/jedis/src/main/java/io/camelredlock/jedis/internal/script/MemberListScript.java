@@ -29,7 +29,7 @@ final class MemberListScript extends VerbScript {
 
     @Override
     List<Object> shared(List<Call> calls, RedlockOptions engine) {
-        Command command = calls.get(0).command();
+        Command command = calls.getFirst().command();
         return List.of(flag(engine.notifications()), command.ttlMillis(), command.member());
     }
 

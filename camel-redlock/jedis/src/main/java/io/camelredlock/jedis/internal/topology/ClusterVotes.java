@@ -163,7 +163,7 @@ final class ClusterVotes {
                 answersAt(seeds.stream().filter(fresh::contains).toList());
         Set<String> ids = nodes.keySet();
         if (!configured.isEmpty() && answersKnowing(ids).isEmpty()) {
-            ids = configured.get(0).view().nodes().keySet();
+            ids = configured.getFirst().view().nodes().keySet();
         }
         List<Answer> ownAnswers = answersKnowing(ids);
         ownCluster = ownAnswers.stream().map(Answer::address).toList();

@@ -58,7 +58,7 @@ final class SentinelQuery implements WitnessPoller.Query<SentinelView> {
                 Long.parseLong(info.field("uptime_in_seconds", "0")),
                 settings.steadyNow());
         atSameAddress =
-                group.addresses().size() == 1 ? findOthersAt(group.addresses().get(0)) : List.of();
+                group.addresses().size() == 1 ? findOthersAt(group.addresses().getFirst()) : List.of();
     }
 
     @Override

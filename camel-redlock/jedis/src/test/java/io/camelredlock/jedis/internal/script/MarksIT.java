@@ -10,7 +10,7 @@ import io.camelredlock.core.Lease;
 import io.camelredlock.core.QuorumUnreachableException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.spi.Marks;
+import io.camelredlock.core.services.Marks;
 import io.camelredlock.jedis.fixture.Engines;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;

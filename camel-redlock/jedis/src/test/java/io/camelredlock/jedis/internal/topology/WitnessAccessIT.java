@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.spi.Pauses;
+import io.camelredlock.core.services.Pauses;
 import io.camelredlock.jedis.JedisOptionsBuilder;
 import io.camelredlock.jedis.WireProtocol;
 import io.camelredlock.testkit.FaultProxy;

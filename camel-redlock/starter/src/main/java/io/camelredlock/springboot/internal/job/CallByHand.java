@@ -5,7 +5,7 @@ import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.LockTakenException;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockOptions;
-import io.camelredlock.core.spi.ThreadLocks;
+import io.camelredlock.core.integration.ThreadLocks;
 import java.util.List;
 
 /**

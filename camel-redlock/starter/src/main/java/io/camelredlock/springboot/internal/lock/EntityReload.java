@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import io.camelredlock.component.internal.transaction.SpringTransactions;
-import io.camelredlock.component.internal.transaction.WatchedTransaction;
+import io.camelredlock.component.internal.exchange.transaction.SpringTransactions;
+import io.camelredlock.component.internal.exchange.transaction.WatchedTransaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

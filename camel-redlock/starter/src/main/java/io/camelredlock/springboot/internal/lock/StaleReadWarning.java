@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.springboot.internal.lock;
 
-import io.camelredlock.component.internal.transaction.SpringTransactions;
-import io.camelredlock.component.internal.transaction.WatchedTransaction;
+import io.camelredlock.component.internal.exchange.transaction.SpringTransactions;
+import io.camelredlock.component.internal.exchange.transaction.WatchedTransaction;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
-import io.camelredlock.core.spi.LeaseReport;
+import io.camelredlock.core.integration.LeaseReport;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +61,8 @@ final class StaleReadWarning {
         Set<Lease> held =
                 engine.admin().leases().stream().map(LeaseReport::lease).collect(Collectors.toSet());
         return leases -> Collections.disjoint(held, leases)
-                ? afterAcquisition(method, leases.get(0), entities)
-                : afterReentry(method, leases.get(0), entities);
+                ? afterAcquisition(method, leases.getFirst(), entities)
+                : afterReentry(method, leases.getFirst(), entities);
     }
 
     private Consumer<Set<Object>> afterAcquisition(LockedMethod method, Lease lease, List<LoadedEntity> entities) {

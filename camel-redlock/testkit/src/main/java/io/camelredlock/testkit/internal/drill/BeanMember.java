@@ -54,7 +54,7 @@ public final class BeanMember implements AutoCloseable {
         ProbeLine.parse(output).ifPresent(line -> {
             switch (line.kind()) {
                 case READY -> isReady = true;
-                case FAILED_TO_START -> failure = " " + line.details().get(0);
+                case FAILED_TO_START -> failure = " " + line.details().getFirst();
                 default ->
                     calls.computeIfAbsent(line.call(), id -> new ObservedCall(number))
                             .add(line);

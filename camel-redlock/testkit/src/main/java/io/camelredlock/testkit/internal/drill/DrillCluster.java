@@ -119,7 +119,7 @@ public final class DrillCluster implements AutoCloseable {
     }
 
     public DrillMember oldest() {
-        return running.get(0);
+        return running.getFirst();
     }
 
     public DrillMember newest() {

@@ -39,7 +39,7 @@ public final class ObservedCall {
 
     /** The tick, or 0 if the call runs none or has not entered. */
     public long tick() {
-        return entered() == 0 ? 0 : Long.parseLong(details(Kind.ENTERED).get(0));
+        return entered() == 0 ? 0 : Long.parseLong(details(Kind.ENTERED).getFirst());
     }
 
     public boolean sharesLockWith(ObservedCall other) {
@@ -62,7 +62,7 @@ public final class ObservedCall {
 
     /** Completes the sentence "The call was held ...". */
     public String placeOfHold() {
-        return details(Kind.HELD).get(0);
+        return details(Kind.HELD).getFirst();
     }
 
     public boolean hasLostItsLock() {
@@ -82,6 +82,6 @@ public final class ObservedCall {
         if (hasReturned()) {
             return entered() == 0 ? "got no lock" : hasLostItsLock() ? "returned without its lock" : "returned";
         }
-        return hasEnded() ? "threw " + details(Kind.THREW).get(0) : "has not ended";
+        return hasEnded() ? "threw " + details(Kind.THREW).getFirst() : "has not ended";
     }
 }

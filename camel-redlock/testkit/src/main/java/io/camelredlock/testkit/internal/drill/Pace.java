@@ -130,7 +130,7 @@ final class Pace {
         if (recent.size() < REMEMBERED) {
             return 0;
         }
-        int first = recent.get(0).backlog();
+        int first = recent.getFirst().backlog();
         int middle = recent.get(REMEMBERED / 2).backlog();
         int last = recent.get(REMEMBERED - 1).backlog();
         return middle - first > SHORTEST_LEAD && last - middle > SHORTEST_LEAD ? last : 0;

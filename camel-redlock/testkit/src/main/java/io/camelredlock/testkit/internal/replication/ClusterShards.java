@@ -48,7 +48,7 @@ public final class ClusterShards extends Shards {
                 Stream.generate(() -> withBusProxy(settings)).limit(2L * shards).toList());
         for (int shard = 0; shard < shards; shard++) {
             pair(shard)
-                    .get(0)
+                    .getFirst()
                     .command("CLUSTER", "ADDSLOTSRANGE", "" + firstSlot(shard), "" + (firstSlot(shard + 1) - 1));
         }
         for (int i = 0; i < bus.size(); i++) {

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Spreads namespaces over the members, and creates one route per partition. The elections alone decide who leads. */
-@NullMarked
-package io.camelredlock.component.internal.balance;
-
-import org.jspecify.annotations.NullMarked;

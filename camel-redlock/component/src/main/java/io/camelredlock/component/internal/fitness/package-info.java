@@ -1,8 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/**
- * A leader that lives but cannot work: its consumers fail, or its exchanges hang. Start at {@code LeaderFitness}.
- */
-@NullMarked
-package io.camelredlock.component.internal.fitness;
-
-import org.jspecify.annotations.NullMarked;

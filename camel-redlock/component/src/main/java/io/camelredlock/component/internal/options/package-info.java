@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Reads options from properties, environment variables, URIs and beans, and checks them. */
-@NullMarked
-package io.camelredlock.component.internal.options;
-
-import org.jspecify.annotations.NullMarked;

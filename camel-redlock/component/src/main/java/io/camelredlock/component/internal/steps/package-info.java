@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** The wrappers around the steps of a route: {@code GuardedStep} around each, and more for Errors and some patterns. */
-@NullMarked
-package io.camelredlock.component.internal.steps;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-/** Finds the transaction of the calling thread, and reports its end in the order that keys and locks need. */
-@NullMarked
-package io.camelredlock.component.internal.transaction;
-
-import org.jspecify.annotations.NullMarked;
