@@ -62,7 +62,7 @@ final class Shutdown {
             ends.add(closeRest.get());
             FailureGuard.whenDone(
                     CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new)),
-                    (all, unreachable) -> released.complete(null));
+                    (_, _) -> released.complete(null));
         }
         return released;
     }

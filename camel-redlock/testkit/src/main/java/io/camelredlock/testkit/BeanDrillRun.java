@@ -66,7 +66,7 @@ final class BeanDrillRun {
         this.patience = patience;
         this.verdict = verdict;
         this.longestHold = patience.dividedBy(2);
-        this.flow = new CallFlow(caller == null ? (item, port) -> {} : caller::call);
+        this.flow = new CallFlow(caller == null ? (_, _) -> {} : caller::call);
     }
 
     Report play(Set<Event> events) throws InterruptedException {

@@ -156,7 +156,7 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
         private Duration failureTimeout = Duration.ofSeconds(2);
         private RedisBackend backend = RedisBackend.configured();
         private List<String> keyPrefixes = List.of("redlock:");
-        private Consumer<Jedis> marker = jedis -> {};
+        private Consumer<Jedis> marker = _ -> {};
         private boolean proxied;
 
         private enum Layout {
@@ -264,7 +264,7 @@ public final class RedisNodes implements AutoCloseable, Iterable<RedisNode> {
 
         /** Leaves the nodes unmarked, so that a client must assume that they have just lost their data. */
         public Builder unknown() {
-            return knownEmpty(jedis -> {});
+            return knownEmpty(_ -> {});
         }
 
         /** Starts the nodes and returns when all of them answer. Refuses given nodes that hold any key. */

@@ -118,7 +118,7 @@ public interface LeaseWatch {
         completeOutOfDoubt(settled);
         try {
             return Waiting.interruptiblyAtMost(longest, settled) ? awaitPhase(longest) : phase();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             endDoubt();
             return awaitPhase(longest);

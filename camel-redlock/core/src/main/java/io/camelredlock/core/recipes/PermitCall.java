@@ -89,7 +89,7 @@ final class PermitCall {
     }
 
     void cancelAtEnd(CompletableFuture<?> step) {
-        result.whenComplete((permit, failure) -> step.cancel(true));
+        result.whenComplete((_, _) -> step.cancel(true));
     }
 
     void fail(Throwable failure) {

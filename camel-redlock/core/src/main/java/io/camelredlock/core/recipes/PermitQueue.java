@@ -48,7 +48,7 @@ final class PermitQueue {
             isFirst = waiters.isEmpty();
             waiters.add(waiter);
         }
-        waiter.whenComplete((permit, failure) -> leave(waiter));
+        waiter.whenComplete((_, _) -> leave(waiter));
         if (isFirst) {
             permits.forEach(this::compete);
         }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Schedule {
 
     /** For a job whose firings nobody can foresee. It catches nothing up and is never overdue. */
-    public static final Schedule UNKNOWN = of(after -> null);
+    public static final Schedule UNKNOWN = of(_ -> null);
 
     static final long NEVER = Long.MAX_VALUE;
 

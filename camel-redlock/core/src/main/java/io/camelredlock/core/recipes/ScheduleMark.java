@@ -45,7 +45,7 @@ record ScheduleMark(JobMarks marks) {
             if (number <= stored) {
                 return CompletableFuture.completedStage(since);
             }
-            return mark.timeout(Duration.ZERO).writeAsync(marks.name(), number).handle((written, failure) -> {
+            return mark.timeout(Duration.ZERO).writeAsync(marks.name(), number).handle((_, failure) -> {
                 if (failure != null) {
                     LOG.debug(
                             "Cannot record the schedule of {}. The next check tries again",

@@ -30,7 +30,7 @@ record UnmarkedRuns(Redlock redlock, String name) {
     }
 
     void end(String key, Lease lease) {
-        RUNS.computeIfPresent(new Key(this, key), (same, run) -> run.lease().equals(lease) ? null : run);
+        RUNS.computeIfPresent(new Key(this, key), (_, run) -> run.lease().equals(lease) ? null : run);
     }
 
     boolean isOfThisThread(String key) {

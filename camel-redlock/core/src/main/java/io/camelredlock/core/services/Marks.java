@@ -170,12 +170,12 @@ public final class Marks {
         AtomicBoolean hasFailed = new AtomicBoolean(timeout.isZero());
         return retries.within(
                         timeout,
-                        () -> attempt.get().whenComplete((written, failure) -> {
+                        () -> attempt.get().whenComplete((_, failure) -> {
                             if (failure != null && !hasFailed.getAndSet(true)) {
                                 unwritten.forEach(key -> retries.unwritten().add(names.mark(key), number, end));
                             }
                         }))
-                .whenComplete((written, failure) -> end.complete(null));
+                .whenComplete((_, _) -> end.complete(null));
     }
 
     /**
@@ -186,13 +186,13 @@ public final class Marks {
     public Map<String, RedlockException> writeAll(Collection<String> keys, long number) {
         requireNotNegative(number);
         Set<String> unwritten = new HashSet<>(keys);
-        MarkBatch<Void> batch = new MarkBatch<>(
-                keys, key -> rounds.write(names.mark(key), number), (key, written) -> unwritten.remove(key));
+        MarkBatch<Void> batch =
+                new MarkBatch<>(keys, key -> rounds.write(names.mark(key), number), (key, _) -> unwritten.remove(key));
         try {
             Waiting.on(repeat(unwritten, number, batch::attempt));
             return Map.of();
         } catch (RedlockException failure) {
-            return unwritten.stream().collect(Collectors.toMap(key -> key, key -> failure));
+            return unwritten.stream().collect(Collectors.toMap(key -> key, _ -> failure));
         }
     }
 
@@ -216,7 +216,7 @@ public final class Marks {
         }
         CompletableFuture<?> kept = end.copy();
         held.keepUntil(kept);
-        held.state().onEnd(loss -> {
+        held.state().onEnd(_ -> {
             if (!held.isClaimed()) {
                 kept.complete(null);
             }

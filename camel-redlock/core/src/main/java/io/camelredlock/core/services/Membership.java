@@ -61,7 +61,7 @@ public final class Membership {
     private final ResettableTimer earlyRefresh;
     private final ResettableTimer nextExpiry;
     private final ReleaseNotifications notifications;
-    private final InlineSerialExecutor serial = new InlineSerialExecutor(failure -> recover());
+    private final InlineSerialExecutor serial = new InlineSerialExecutor(_ -> recover());
     private final MemberTable table;
     private final Set<Runnable> watchers = new CopyOnWriteArraySet<>();
     private final ReleaseNotifications.Subscriber subscriber = new ChangeListener();
@@ -170,7 +170,7 @@ public final class Membership {
     public CompletionStage<Set<String>> read() {
         Command stand = stand(Duration.ZERO, "");
         return callbacks.deliver(
-                new Round(nodes, serial, votes -> false).ask(node -> stand).thenApply(this::listedBy));
+                new Round(nodes, serial, _ -> false).ask(_ -> stand).thenApply(this::listedBy));
     }
 
     private Set<String> listedBy(Votes votes) {
@@ -178,7 +178,7 @@ public final class Membership {
             throw QuorumFailure.of("reading the list '" + list + "'", nodes.quorum(), votes.list());
         }
         SortedSet<String> ids = new TreeSet<>();
-        votes.each(Vote.Kind.GRANTED, (vote, node) -> vote.answer().members().forEach(member -> ids.add(member.id())));
+        votes.each(Vote.Kind.GRANTED, (vote, _) -> vote.answer().members().forEach(member -> ids.add(member.id())));
         return Collections.unmodifiableSortedSet(ids);
     }
 
@@ -228,7 +228,7 @@ public final class Membership {
 
     private void ask(Duration stay, String who, CompletableFuture<Void> done) {
         Command stand = stand(stay, who);
-        new Round(nodes, serial, new RefreshRound(++refreshes, done)).start(node -> stand);
+        new Round(nodes, serial, new RefreshRound(++refreshes, done)).start(_ -> stand);
     }
 
     private Command stand(Duration stay, String who) {

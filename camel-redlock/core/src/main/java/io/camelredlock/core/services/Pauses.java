@@ -135,7 +135,7 @@ public final class Pauses {
             Instant now = now();
             PauseLine order = list.toPause(
                     name, reason, author, Optional.ofNullable(duration).map(now::plus), now);
-            return started.write(order).thenApply(written -> order.pause());
+            return started.write(order).thenApply(_ -> order.pause());
         });
     }
 
@@ -147,7 +147,7 @@ public final class Pauses {
         checkName(name);
         return afterRead(started -> {
             boolean wasPaused = of(name).isPresent();
-            return started.write(list.toResume(name, now())).thenApply(written -> wasPaused);
+            return started.write(list.toResume(name, now())).thenApply(_ -> wasPaused);
         });
     }
 
@@ -197,7 +197,7 @@ public final class Pauses {
         if (started == null) {
             throw new IllegalStateException("This engine does not follow the pauses. Call Pauses.start first.");
         }
-        return Waiting.on(retries.within(Duration.ZERO, started::read).thenCompose(read -> order.apply(started)));
+        return Waiting.on(retries.within(Duration.ZERO, started::read).thenCompose(_ -> order.apply(started)));
     }
 
     private Instant now() {

@@ -93,7 +93,7 @@ public final class PropertiesAndEnvironment {
         }
         RedlockClusterService service = new RedlockClusterService();
         service.setAttributes(attributes);
-        partitions.replaceAll((template, names) -> context.resolvePropertyPlaceholders(names));
+        partitions.replaceAll((_, names) -> context.resolvePropertyPlaceholders(names));
         service.setPartitions(partitions);
         PropertyBindingSupport.build()
                 .withMandatory(true)

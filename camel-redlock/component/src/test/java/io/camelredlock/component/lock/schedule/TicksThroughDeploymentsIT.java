@@ -166,7 +166,11 @@ final class TicksThroughDeploymentsIT {
         // A slow start of the others may have used most of that run up.
         Run run = soon().until(() -> runs.getLast(), last -> last.lastSign - last.began < FRESH.toNanos());
         switch (outage) {
-            case "fail-over" -> nodes.replication().failOver(0);
+            case "fail-over" -> { // A lease would outlast it, so the claim of a lost one has to.
+                nodes.replication().master(0).command("DEL", "redlock:job");
+                soon().until(() -> run.lost);
+                nodes.replication().failOver(0);
+            }
             case "hang" -> {
                 nodes.forEach(RedisNode::freeze);
                 soon().until(() -> run.lost);

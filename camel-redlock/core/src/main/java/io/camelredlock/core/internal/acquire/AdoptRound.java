@@ -82,7 +82,7 @@ final class AdoptRound implements Round.Handler {
                 node -> giversPartOn(node).tokens().isEmpty()
                         ? null
                         : swap(giversPartOn(node).tokens(), grants.token(), proposals);
-        return grants.undoUnlessHeld(grants.ask(adopt, this, (node, grant) -> countedForGiver.get(node))
+        return grants.undoUnlessHeld(grants.ask(adopt, this, (node, _) -> countedForGiver.get(node))
                 .thenCompose(votes -> {
                     grants.relyOn(counted(votes));
                     return grants.agreeOnFences();

@@ -35,7 +35,7 @@ public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
     public CompletableFuture<ForcedRelease> run() {
         nodes.check(resource);
         return ask(Verb.INSPECT, List.of())
-                .thenCompose(inspected -> remove(inspected, grant -> true))
+                .thenCompose(inspected -> remove(inspected, _ -> true))
                 .thenApply(this::report);
     }
 
@@ -63,7 +63,7 @@ public record ForceReleaseRound(NodeGroup nodes, Resource resource) {
     private CompletableFuture<Votes> ask(Verb verb, List<Token> grants) {
         Command command =
                 nodes.command(verb, List.of(resource), grants, nodes.options().ttl(), List.of());
-        return new Round(nodes, new InlineSerialExecutor(), new AllNodes(verb)).ask(node -> command);
+        return new Round(nodes, new InlineSerialExecutor(), new AllNodes(verb)).ask(_ -> command);
     }
 
     private CompletableFuture<Votes> remove(Votes inspected, Predicate<String> isMeant) {

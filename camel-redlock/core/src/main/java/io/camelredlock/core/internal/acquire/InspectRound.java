@@ -39,7 +39,7 @@ public final class InspectRound {
     static CompletableFuture<AttemptResult> ask(NodeGroup nodes, InlineSerialExecutor serial, LeaseRequest request) {
         Command inspect = nodes.command(Verb.INSPECT, request.resources(), List.of(), request.ttl(), List.of());
         return new Round(nodes, serial, votes -> votes.holder(nodes.quorum()::isReachedInOneListBy) != null)
-                .ask(node -> inspect)
+                .ask(_ -> inspect)
                 .thenApply(votes -> new AttemptResult(null, votes, nodes.quorum(), 0, null));
     }
 

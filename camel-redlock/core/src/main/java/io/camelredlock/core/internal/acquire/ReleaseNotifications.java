@@ -76,7 +76,7 @@ public final class ReleaseNotifications implements NodeListener {
     }
 
     public void remove(Resource resource, Subscriber subscriber) {
-        subscribers.computeIfPresent(resource, (key, before) -> {
+        subscribers.computeIfPresent(resource, (_, before) -> {
             List<Subscriber> after = new ArrayList<>(before);
             after.remove(subscriber);
             if (after.isEmpty()) {

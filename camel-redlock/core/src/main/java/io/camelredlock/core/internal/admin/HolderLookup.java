@@ -31,8 +31,8 @@ public final class HolderLookup {
     public static CompletableFuture<Optional<HeldLock>> run(NodeGroup nodes, Resource resource) {
         Command inspect = nodes.command(
                 Verb.INSPECT, List.of(resource), List.of(), nodes.options().ttl(), List.of());
-        return new Round(nodes, new InlineSerialExecutor(), votes -> false)
-                .ask(node -> inspect)
+        return new Round(nodes, new InlineSerialExecutor(), _ -> false)
+                .ask(_ -> inspect)
                 .thenApply(votes -> {
                     if (!nodes.quorum().isReachedBy(votes.answered())) {
                         throw QuorumFailure.of("inspection of " + resource, nodes.quorum(), votes.list());

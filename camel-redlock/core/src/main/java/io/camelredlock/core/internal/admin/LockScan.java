@@ -79,7 +79,7 @@ public final class LockScan {
     }
 
     private void nextPage() {
-        Votes votes = Waiting.on(new Round(nodes, new InlineSerialExecutor(), any -> false)
+        Votes votes = Waiting.on(new Round(nodes, new InlineSerialExecutor(), _ -> false)
                 .ask(node -> searching.get(node) ? command(node) : null));
         for (int node : searching.stream().toArray()) {
             Vote vote = Objects.requireNonNull(votes.of(node));

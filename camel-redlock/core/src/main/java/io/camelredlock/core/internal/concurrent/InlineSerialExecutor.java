@@ -25,7 +25,7 @@ public final class InlineSerialExecutor {
 
     /** For tasks that need no recovery if they throw. */
     public InlineSerialExecutor() {
-        this(failure -> {});
+        this(_ -> {});
     }
 
     /** {@code whenFailed} runs right after a task that threw, so that the owner can reset its state or fail. */

@@ -15,7 +15,7 @@ public record UserCallbacks(Executor executor, Timers timers) {
 
     /** Returns a future that completes with the result on the callback executor. */
     public <T> CompletableFuture<T> deliver(CompletableFuture<T> result) {
-        return deliver(result, executor, value -> {});
+        return deliver(result, executor, _ -> {});
     }
 
     /**

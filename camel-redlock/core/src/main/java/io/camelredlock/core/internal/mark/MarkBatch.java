@@ -51,7 +51,7 @@ public final class MarkBatch<T> {
             slice.computeIfAbsent(open.remove(), round);
         }
         CompletableFuture<Void> all = CompletableFuture.allOf(slice.values().toArray(CompletableFuture<?>[]::new));
-        return all.handle((done, failure) -> settle(slice)).thenCompose(goesOn -> goesOn ? attempt() : all);
+        return all.handle((_, _) -> settle(slice)).thenCompose(goesOn -> goesOn ? attempt() : all);
     }
 
     private boolean settle(Map<String, CompletableFuture<T>> slice) {

@@ -78,7 +78,7 @@ public final class MarkResender {
     private void sendFrom(int from, List<Pending> all) {
         List<Pending> slice = all.subList(from, Math.min(all.size(), from + MarkBatch.SLICE));
         CompletableFuture<?>[] sent = slice.stream().map(Pending::send).toArray(CompletableFuture<?>[]::new);
-        FailureGuard.whenDone(CompletableFuture.allOf(sent), (answered, failure) -> {
+        FailureGuard.whenDone(CompletableFuture.allOf(sent), (_, _) -> {
             if (slice.stream().anyMatch(one -> one.end.isDone())) {
                 sendFrom(from + slice.size(), all);
                 return;

@@ -90,7 +90,7 @@ public record MarkRounds(NodeGroup nodes, Duration retention) {
     }
 
     private CompletableFuture<Votes> askAll(String what, Command command) {
-        return ask(command, votes -> false).thenApply(votes -> {
+        return ask(command, _ -> false).thenApply(votes -> {
             if (votes.granted().cardinality() < nodes.size()) {
                 throw new QuorumUnreachableException(
                         what + " failed, and has to be repeated once every node confirms it: " + votes.list(),
@@ -112,7 +112,7 @@ public record MarkRounds(NodeGroup nodes, Duration retention) {
             }
             return votes;
         });
-        round.start(node -> command);
+        round.start(_ -> command);
         return decision;
     }
 

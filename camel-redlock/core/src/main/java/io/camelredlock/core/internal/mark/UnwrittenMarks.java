@@ -51,10 +51,10 @@ public final class UnwrittenMarks {
                 mark,
                 List.of(added),
                 (earlier, one) -> Stream.concat(earlier.stream(), one.stream()).toList());
-        FailureGuard.whenDone(end, (result, failure) -> {
+        FailureGuard.whenDone(end, (_, _) -> {
             lastEndNanos = timers.nowNotAhead();
             hasHadAny = true;
-            byMark.computeIfPresent(mark, (key, all) -> {
+            byMark.computeIfPresent(mark, (_, all) -> {
                 List<Unwritten> rest = all.stream().filter(one -> one != added).toList();
                 return rest.isEmpty() ? null : rest;
             });

@@ -58,7 +58,7 @@ public final class PauseRounds {
     private final Ticker ticker;
     private final PauseList list;
     private final Runnable listener;
-    private final InlineSerialExecutor serial = new InlineSerialExecutor(failure -> retrySoon());
+    private final InlineSerialExecutor serial = new InlineSerialExecutor(_ -> retrySoon());
     private final ResettableTimer nextPoll;
     private final Copy[] copies;
     private final long startNanos;
@@ -144,7 +144,7 @@ public final class PauseRounds {
             CompletableFuture<Void> round = exchange("reading the pauses", List.of());
             List<CompletableFuture<Void>> served = takeReaders();
             isReading = true;
-            FailureGuard.whenDone(round, (read, failure) -> serial.run(() -> afterRead(served, failure)));
+            FailureGuard.whenDone(round, (_, failure) -> serial.run(() -> afterRead(served, failure)));
         }
     }
 

@@ -29,7 +29,7 @@ public final class ChannelReadiness {
     /** Returns false after the time-out or a wake-up. */
     boolean await(long millis) throws IOException {
         try {
-            return selector.select(key -> {}, Math.max(1, millis)) > 0;
+            return selector.select(_ -> {}, Math.max(1, millis)) > 0;
         } catch (ClosedSelectorException closed) {
             throw new IOException("closed", closed);
         }

@@ -97,18 +97,12 @@ public final class ConnectionFailureText {
 
     private static String ofTransport(IOException io) {
         String message = String.valueOf(io.getMessage());
-        if (io instanceof UnknownHostException) {
-            return "the name cannot be resolved";
-        }
-        if (io instanceof SSLException) {
-            return "TLS failed: " + message + certificateAdvice(io);
-        }
-        if (io instanceof SocketTimeoutException) {
-            return NO_ANSWER;
-        }
-        if (io instanceof ConnectException || io instanceof NoRouteToHostException) {
-            return message.strip();
-        }
-        return "the connection broke: " + message;
+        return switch (io) {
+            case UnknownHostException _ -> "the name cannot be resolved";
+            case SSLException _ -> "TLS failed: " + message + certificateAdvice(io);
+            case SocketTimeoutException _ -> NO_ANSWER;
+            case ConnectException _, NoRouteToHostException _ -> message.strip();
+            default -> "the connection broke: " + message;
+        };
     }
 }

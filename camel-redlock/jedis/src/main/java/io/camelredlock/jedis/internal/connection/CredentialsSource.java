@@ -45,7 +45,7 @@ public final class CredentialsSource {
             poller.hurry();
             try {
                 call.await(waitNanos, TimeUnit.NANOSECONDS);
-            } catch (InterruptedException ignored) {
+            } catch (InterruptedException _) {
                 // An interrupt only shortens the wait; the calling thread runs until its node is closed.
             }
         }

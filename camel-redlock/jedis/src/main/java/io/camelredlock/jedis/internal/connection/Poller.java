@@ -72,7 +72,7 @@ public final class Poller {
             if (!closed.await(gapNanos, TimeUnit.NANOSECONDS)) {
                 requests.tryAcquire(periodNanos - gapNanos, TimeUnit.NANOSECONDS);
             }
-        } catch (InterruptedException ignored) {
+        } catch (InterruptedException _) {
             // Only close() ends the loop.
         }
     }

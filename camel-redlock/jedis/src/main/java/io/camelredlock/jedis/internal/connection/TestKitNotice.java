@@ -18,7 +18,7 @@ public final class TestKitNotice {
             Class.forName(RECEIVER)
                     .getMethod("prepare", String.class, String.class, int.class)
                     .invoke(null, String.join(",", options.nodes()), options.keyPrefix(), options.database());
-        } catch (ClassNotFoundException ignored) {
+        } catch (ClassNotFoundException _) {
             // This is no test with the kit.
         } catch (ReflectiveOperationException failed) {
             throw new IllegalStateException(

@@ -129,7 +129,7 @@ final class NodeHealth {
     }
 
     private static Call call(Verb verb, Resource name, Token token, List<Long> fences) {
-        Call call = new Call(new Command(verb, List.of(name), List.of(token), TRIAL_MILLIS, fences, ""), answer -> {});
+        Call call = new Call(new Command(verb, List.of(name), List.of(token), TRIAL_MILLIS, fences, ""), _ -> {});
         call.begin();
         return call;
     }

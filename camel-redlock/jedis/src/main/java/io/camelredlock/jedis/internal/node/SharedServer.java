@@ -76,7 +76,7 @@ public final class SharedServer {
     }
 
     private synchronized List<CompletableFuture<Answer>> join(Command release, CompletableFuture<Answer> answer) {
-        List<CompletableFuture<Answer>> pair = unpaired.computeIfAbsent(release, first -> new CopyOnWriteArrayList<>());
+        List<CompletableFuture<Answer>> pair = unpaired.computeIfAbsent(release, _ -> new CopyOnWriteArrayList<>());
         pair.add(answer);
         if (pair.size() > 1) {
             unpaired.remove(release);

@@ -193,7 +193,7 @@ final class ClusterVotes {
             ClusterView view = answer.view();
             view.nodes().forEach((id, addresses) -> {
                 if (!id.equals(view.selfId())) {
-                    announced.computeIfAbsent(id, key -> new LinkedHashSet<>()).addAll(addresses);
+                    announced.computeIfAbsent(id, _ -> new LinkedHashSet<>()).addAll(addresses);
                 }
             });
         }

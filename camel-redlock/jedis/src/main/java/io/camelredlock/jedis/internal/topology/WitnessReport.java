@@ -31,7 +31,7 @@ record WitnessReport(String witnessId, MasterAddress master, int witnesses, long
         newestFirst.sort((one, other) -> Long.signum(other.askedNanos - one.askedNanos));
         Map<MasterAddress, Set<String>> supporters = new HashMap<>();
         for (WitnessReport report : newestFirst) {
-            Set<String> agreeing = supporters.computeIfAbsent(report.master, master -> new HashSet<>());
+            Set<String> agreeing = supporters.computeIfAbsent(report.master, _ -> new HashSet<>());
             agreeing.add(report.witnessId);
             if (2 * agreeing.size() > longestLists.getOrDefault(report.master, report.witnesses)) {
                 return Optional.of(report);

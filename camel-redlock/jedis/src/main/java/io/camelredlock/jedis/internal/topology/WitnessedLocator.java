@@ -67,7 +67,7 @@ abstract class WitnessedLocator implements MasterLocator {
         refresh();
         try {
             firstResult.await(settings.jedis().connectTimeout().toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException ignored) {
+        } catch (InterruptedException _) {
             // An interrupt only shortens the wait; the node tries again.
         }
         return term().map(this::bind).orElseThrow(() -> new JedisConnectionException(disagreement()));

@@ -56,7 +56,7 @@ public final class BeanMember implements AutoCloseable {
                 case READY -> isReady = true;
                 case FAILED_TO_START -> failure = " " + line.details().getFirst();
                 default ->
-                    calls.computeIfAbsent(line.call(), id -> new ObservedCall(number))
+                    calls.computeIfAbsent(line.call(), _ -> new ObservedCall(number))
                             .add(line);
             }
         });

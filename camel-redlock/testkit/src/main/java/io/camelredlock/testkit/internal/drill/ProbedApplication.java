@@ -70,7 +70,7 @@ final class ProbedApplication
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         new Thread(() -> commands.lines().forEach(probe::obey), "bean-drill").start();
         Method main = ReflectionUtils.findMethod(application, "main", String[].class);
-        SpringApplication.withHook(spring -> this, () -> {
+        SpringApplication.withHook(_ -> this, () -> {
             if (main == null) {
                 SpringApplication.run(application);
             } else {

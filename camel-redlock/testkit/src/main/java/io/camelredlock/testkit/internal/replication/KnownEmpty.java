@@ -62,7 +62,7 @@ public final class KnownEmpty {
             BiConsumer<Jedis, String> marker = MethodHandleProxies.asInterfaceInstance(BiConsumer.class, method);
             return jedis -> keyPrefixes.forEach(prefix -> marker.accept(jedis, prefix));
         } catch (ClassNotFoundException noEngine) {
-            return jedis -> {};
+            return _ -> {};
         } catch (ReflectiveOperationException changed) {
             throw new IllegalStateException(
                     ENGINE + "." + METHOD + " has another signature; use matching versions", changed);

@@ -44,7 +44,7 @@ public final class Signals {
             }
         } catch (IOException e) {
             throw new UncheckedIOException("could not send SIG" + signal + " to process " + pid, e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new InterruptedIOException("interrupted while signalling process " + pid));
         }

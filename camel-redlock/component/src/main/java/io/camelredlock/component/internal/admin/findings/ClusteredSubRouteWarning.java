@@ -19,7 +19,7 @@ final class ClusteredSubRouteWarning {
         Route caller = outline.route();
         RouteOutlines outlines = RouteOutlines.of(caller.getCamelContext());
         Risk risk = riskFor(caller);
-        return outlines.newlyCalledUnderPolicy(outline, ClusteredSubRouteWarning.class, any -> true)
+        return outlines.newlyCalledUnderPolicy(outline, ClusteredSubRouteWarning.class, _ -> true)
                 .filter(called -> EndpointInspector.isOf(called.getEndpoint(), "direct"))
                 .map(risk::about)
                 .toList();

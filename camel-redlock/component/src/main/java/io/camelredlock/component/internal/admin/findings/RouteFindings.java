@@ -78,7 +78,7 @@ public final class RouteFindings extends LifecycleStrategySupport {
 
     private void begin() {
         try {
-            context.addStartupListener((starting, isLate) -> refuseUnsafeRoutes(isLate));
+            context.addStartupListener((_, isLate) -> refuseUnsafeRoutes(isLate));
         } catch (Exception failed) {
             throw RuntimeCamelException.wrapRuntimeException(failed);
         }

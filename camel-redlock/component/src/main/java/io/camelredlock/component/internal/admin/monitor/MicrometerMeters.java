@@ -268,7 +268,7 @@ final class MicrometerMeters extends Meters {
 
     private void counter(String name, String description, Tags labels, LongSupplier count) {
         // Micrometer references the source weakly, so it must be an object that lives as long as the engine.
-        meters.add(FunctionCounter.builder("redlock." + name, this, source -> (double) count.getAsLong())
+        meters.add(FunctionCounter.builder("redlock." + name, this, _ -> (double) count.getAsLong())
                 .description(description)
                 .tags(labels)
                 .register(registry));
@@ -277,7 +277,7 @@ final class MicrometerMeters extends Meters {
     private List<Timer> timersOf(Verb verb) {
         return rounds.computeIfAbsent(
                 verb,
-                missing -> Stream.of(Result.values())
+                _ -> Stream.of(Result.values())
                         .map(result -> timer("rounds", ROUNDS, "verb", word(verb), "result", word(result)))
                         .toList());
     }
@@ -285,7 +285,7 @@ final class MicrometerMeters extends Meters {
     private List<Timer> timersOf(String node) {
         return votes.computeIfAbsent(
                 node,
-                missing -> Stream.of(Vote.Kind.values())
+                _ -> Stream.of(Vote.Kind.values())
                         .map(kind -> timer("votes", VOTES, "node", node, "outcome", word(kind)))
                         .toList());
     }

@@ -128,6 +128,6 @@ record BalancePlan(
         if (members.stream().mapToLong(weighted).sum() > 0) {
             return weighted;
         }
-        return members.stream().mapToLong(able).sum() > 0 ? able : member -> 1;
+        return members.stream().mapToLong(able).sum() > 0 ? able : _ -> 1;
     }
 }

@@ -77,7 +77,7 @@ final class PartitionsOption {
             String template = INDEX.matcher(key).replaceFirst("");
             String text = value == null ? "" : value.toString().strip();
             byTemplate
-                    .computeIfAbsent(template, first -> new ArrayList<>())
+                    .computeIfAbsent(template, _ -> new ArrayList<>())
                     .addAll(template.equals(key) ? names(template, text) : List.of(text));
         });
         byTemplate.forEach(PartitionsOption::check);

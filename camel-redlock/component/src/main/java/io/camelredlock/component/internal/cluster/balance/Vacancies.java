@@ -78,7 +78,7 @@ final class Vacancies {
             all.clear();
         } else {
             plan.leaderless().stream()
-                    .forEach(namespace -> all.computeIfAbsent(namespace, first -> new Vacancy(nowNanos, waitNanos)));
+                    .forEach(namespace -> all.computeIfAbsent(namespace, _ -> new Vacancy(nowNanos, waitNanos)));
         }
         overdue = vacantFor(ttlNanos / 2, plan, givenUp, nowNanos);
     }

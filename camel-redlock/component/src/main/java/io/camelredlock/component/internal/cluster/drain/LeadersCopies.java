@@ -67,7 +67,7 @@ public final class LeadersCopies extends LifecycleStrategySupport {
     public void onRoutesAdd(Collection<Route> routes) {
         for (Route route : routes) {
             boolean isClustered = RouteNamespaces.namespacesOf(route).findAny().isPresent();
-            clustered.compute(route.getRouteId(), (id, old) -> isClustered ? new Clustered(route) : null);
+            clustered.compute(route.getRouteId(), (_, _) -> isClustered ? new Clustered(route) : null);
         }
     }
 

@@ -87,10 +87,10 @@ public final class ResequencedItems {
             Processor step = ((Channel) entry).getNextProcessor();
             if (stepsBehind(step) instanceof InternalProcessor exit) {
                 ResequencedItems items = new ResequencedItems(route, step, clock);
-                entry.addAdvice(new Passage(any -> items.enter(), items::leaveEntry));
+                entry.addAdvice(new Passage(_ -> items.enter(), items::leaveEntry));
                 exit.addAdvice(new Passage(items::begin, items::end));
                 exit.addAdvice(completions); // the later advice ends first, so one of the two always counts the item
-                channels.forEach(channel -> channel.addAdvice(new Passage(items::noteWorker, any -> {})));
+                channels.forEach(channel -> channel.addAdvice(new Passage(items::noteWorker, _ -> {})));
                 counters.add(items);
             }
         }
@@ -133,7 +133,7 @@ public final class ResequencedItems {
     }
 
     private synchronized void noteWorker(Exchange item) {
-        running.computeIfPresent(item, (same, sent) -> new Sent(sent.sender(), Thread.currentThread()));
+        running.computeIfPresent(item, (_, sent) -> new Sent(sent.sender(), Thread.currentThread()));
     }
 
     private synchronized void end(Exchange item) {

@@ -59,7 +59,7 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
             List<String> ofRoute =
                     RouteNamespaces.namespacesOf(route).distinct().toList();
             namespaces.put(route, ofRoute);
-            ofRoute.forEach(namespace -> routes.computeIfAbsent(namespace, first -> new LinkedHashSet<>())
+            ofRoute.forEach(namespace -> routes.computeIfAbsent(namespace, _ -> new LinkedHashSet<>())
                     .add(route));
         }
     }
@@ -71,7 +71,7 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
         everything = null;
         for (Route route : removed) {
             for (String namespace : Objects.requireNonNullElse(namespaces.remove(route), List.<String>of())) {
-                routes.computeIfPresent(namespace, (name, left) -> left.remove(route) && left.isEmpty() ? null : left);
+                routes.computeIfPresent(namespace, (_, left) -> left.remove(route) && left.isEmpty() ? null : left);
             }
         }
     }
@@ -82,7 +82,7 @@ public final class RoutesByNamespace extends LifecycleStrategySupport {
 
     /** Returns the routes of the namespace. */
     public synchronized List<Route> under(String namespace) {
-        return answers.computeIfAbsent(namespace, first -> List.copyOf(routes.getOrDefault(namespace, Set.of())));
+        return answers.computeIfAbsent(namespace, _ -> List.copyOf(routes.getOrDefault(namespace, Set.of())));
     }
 
     /** Returns the {@code master:} routes of the namespace. */

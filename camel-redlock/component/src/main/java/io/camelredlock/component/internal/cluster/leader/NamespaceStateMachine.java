@@ -100,7 +100,7 @@ final class NamespaceStateMachine {
 
     /** Says for what this member waits before it releases the leadership; empty unless it drains one. */
     Optional<String> waitsFor() {
-        return Optional.ofNullable(drain).filter(running -> port.holdsLease()).map(LeadershipDrain::waitsFor);
+        return Optional.ofNullable(drain).filter(_ -> port.holdsLease()).map(LeadershipDrain::waitsFor);
     }
 
     boolean mayMove() {

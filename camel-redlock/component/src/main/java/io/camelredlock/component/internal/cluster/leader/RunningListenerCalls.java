@@ -59,7 +59,7 @@ public final class RunningListenerCalls {
                     call.ended().await();
                 }
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

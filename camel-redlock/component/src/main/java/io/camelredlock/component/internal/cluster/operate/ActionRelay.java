@@ -120,7 +120,7 @@ final class ActionRelay {
             return Waiting.interruptiblyAtMost(engine.redlock().options().ttl(), answer)
                     ? answer.resultNow()
                     : NO_ANSWER;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return NO_ANSWER;
 
@@ -141,8 +141,8 @@ final class ActionRelay {
                     && words.get(0).equals(ASK)
                     && words.get(2).equals(engine.memberId())) {
                 String id = words.get(1);
-                Answer answer = given.computeIfAbsent(id, first -> act(words.get(3), words.get(4), words.get(5)));
-                listed.computeIfAbsent(id, first -> list(ANSWER, id, answer.outcome(), answer.text()));
+                Answer answer = given.computeIfAbsent(id, _ -> act(words.get(3), words.get(4), words.get(5)));
+                listed.computeIfAbsent(id, _ -> list(ANSWER, id, answer.outcome(), answer.text()));
                 withdrawn.remove(id);
             }
         }

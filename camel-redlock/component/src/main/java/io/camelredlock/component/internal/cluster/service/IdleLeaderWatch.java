@@ -54,9 +54,7 @@ public final class IdleLeaderWatch {
 
     void trigger(NamespaceElection election) {
         if (election.takesWork()) {
-            terms.compute(
-                            election,
-                            (same, term) -> term != null && term.holdsLease() ? term : new WatchedTerm(election))
+            terms.compute(election, (_, term) -> term != null && term.holdsLease() ? term : new WatchedTerm(election))
                     .checks
                     .signal(engine::probe);
         } else {

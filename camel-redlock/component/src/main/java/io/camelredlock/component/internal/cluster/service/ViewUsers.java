@@ -23,7 +23,7 @@ public final class ViewUsers {
 
     public synchronized void release(CamelClusterView view, ThrowingRunnable<Exception> releaseView) throws Exception {
         releaseView.run();
-        users.computeIfPresent(view, (released, count) -> count > 1 ? count - 1 : null);
+        users.computeIfPresent(view, (_, count) -> count > 1 ? count - 1 : null);
     }
 
     /**

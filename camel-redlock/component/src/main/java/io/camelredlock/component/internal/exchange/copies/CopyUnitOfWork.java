@@ -71,7 +71,7 @@ public final class CopyUnitOfWork implements InvocationHandler {
 
     /** Returns a stand-in that keeps no completions, and only lets several threads send to queues at once. */
     public static UnitOfWork forSeveralThreads(Exchange whole) {
-        CopyUnitOfWork standIn = new CopyUnitOfWork(whole, (copy, shared, none) -> {}, false);
+        CopyUnitOfWork standIn = new CopyUnitOfWork(whole, (_, _, _) -> {}, false);
         standIn.ended = true;
         return standIn.unit();
     }

@@ -28,7 +28,7 @@ public final class CallLoans {
             hold.doubt().endLimit();
             hold.turns().cancel(turn);
             if (wasValid) {
-                hold.sentRelease().ifPresent(sent -> Waiting.on(sent.handle((result, logged) -> true)));
+                hold.sentRelease().ifPresent(sent -> Waiting.on(sent.handle((_, _) -> true)));
             }
         }
     }

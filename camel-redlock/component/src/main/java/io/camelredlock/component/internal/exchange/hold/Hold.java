@@ -500,9 +500,9 @@ public final class Hold {
     private void releaseWhenUnused() {
         turns.close();
         rules.minHold().thenRun(() -> idle.complete(null));
-        idle.thenCompose(over -> unused)
-                .thenCompose(left -> workRecorded)
-                .thenCompose(recorded -> turns.vacant())
+        idle.thenCompose(_ -> unused)
+                .thenCompose(_ -> workRecorded)
+                .thenCompose(_ -> turns.vacant())
                 .thenRun(Objects.requireNonNullElse(giveBack, this::releaseAfterParts));
         checkUnused();
     }
@@ -516,7 +516,7 @@ public final class Hold {
     private void releaseAfterParts() {
         boolean isLossLogged = watch.hasEnded(); // The engine logs each loss that it notices.
         claim.afterParts()
-                .thenCompose(ended -> {
+                .thenCompose(_ -> {
                     isReleaseSent = true;
                     return lease.releaseAsync(Runnable::run);
                 })

@@ -32,7 +32,7 @@ public final class QueuedWork {
     }
 
     void remove(String exchangeId) {
-        open.computeIfPresent(exchangeId, (id, count) -> count == 1 ? null : count - 1);
+        open.computeIfPresent(exchangeId, (_, count) -> count == 1 ? null : count - 1);
     }
 
     public boolean isOpen() {

@@ -53,7 +53,7 @@ public final class ReentryCount {
     synchronized boolean leaveBlock(String exchangeId) {
         open.stream()
                 .filter(entry -> entry.exchangeId().equals(exchangeId))
-                .reduce((older, newer) -> newer)
+                .reduce((_, newer) -> newer)
                 .ifPresent(this::leave);
         return count() == 0;
     }

@@ -137,7 +137,7 @@ public final class ReentryTurns {
         for (Holder holder : line) {
             Optional<QueuedWork> yielded = yielding.isEmpty()
                     ? Optional.empty()
-                    : yieldedWork(any -> true)
+                    : yieldedWork(_ -> true)
                             .filter(work -> work.isOfSender(holder.finished()))
                             .findAny();
             if (yielded.isEmpty()) {
@@ -258,7 +258,7 @@ public final class ReentryTurns {
         }
         yielding.remove(turn);
         for (StepInProgress step : turn.entrant.origins()) {
-            waitingCopies.computeIfPresent(step.exchangeId(), (id, count) -> count == 1 ? null : count - 1);
+            waitingCopies.computeIfPresent(step.exchangeId(), (_, count) -> count == 1 ? null : count - 1);
         }
         return true;
     }
@@ -307,7 +307,7 @@ public final class ReentryTurns {
 
     @GuardedBy("this")
     private Optional<ReentryTurn> newestOfStep() {
-        return openTurns.stream().filter(turn -> !turn.isCall).reduce((older, newer) -> newer);
+        return openTurns.stream().filter(turn -> !turn.isCall).reduce((_, newer) -> newer);
     }
 
     @GuardedBy("this")

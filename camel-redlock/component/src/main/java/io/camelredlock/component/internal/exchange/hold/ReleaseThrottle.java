@@ -31,7 +31,7 @@ public final class ReleaseThrottle {
         CompletableFuture<?> release = lock.sentRelease().orElse(null);
         List<CompletableFuture<?>> batch = release == null || unanswered ? List.of() : fill(release);
         if (!batch.isEmpty()) {
-            batch.forEach(one -> Waiting.on(one.exceptionally(logged -> null)));
+            batch.forEach(one -> Waiting.on(one.exceptionally(_ -> null)));
             unanswered = batch.stream().allMatch(CompletableFuture::isCompletedExceptionally);
         }
     }

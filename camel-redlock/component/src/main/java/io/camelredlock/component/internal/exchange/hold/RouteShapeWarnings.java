@@ -24,7 +24,7 @@ public final class RouteShapeWarnings {
     private RouteShapeWarnings() {}
 
     private static synchronized boolean isFirst(Route route, String shape) {
-        return WARNED.computeIfAbsent(route, first -> new HashSet<>()).add(shape);
+        return WARNED.computeIfAbsent(route, _ -> new HashSet<>()).add(shape);
     }
 
     public static void lockEndsWithKamelet(Route route) {

@@ -116,7 +116,7 @@ public final class TransactionHolds {
 
     private synchronized void add(Kept kept) {
         for (String name : kept.lock.names()) {
-            byName.computeIfAbsent(name, first -> new ArrayList<>(1)).add(kept);
+            byName.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(kept);
         }
     }
 
@@ -124,10 +124,10 @@ public final class TransactionHolds {
     private void free(Kept kept) {
         synchronized (this) {
             for (String name : kept.lock.names()) {
-                byName.computeIfPresent(name, (same, all) -> all.remove(kept) && all.isEmpty() ? null : all);
+                byName.computeIfPresent(name, (_, all) -> all.remove(kept) && all.isEmpty() ? null : all);
             }
         }
-        OF_THREAD.computeIfPresent(thread, (same, known) -> known.isEmpty() ? null : known);
+        OF_THREAD.computeIfPresent(thread, (_, known) -> known.isEmpty() ? null : known);
         if (kept.isFreed.compareAndSet(false, true)) {
             kept.returned.thenRun(() -> kept.lock.leave(kept.transaction));
             throttle.after(kept.lock);

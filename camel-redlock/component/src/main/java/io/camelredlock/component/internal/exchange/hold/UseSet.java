@@ -73,7 +73,7 @@ public final class UseSet {
     }
 
     public List<Use> all() {
-        return select(index -> index.byAge.values(), use -> true);
+        return select(index -> index.byAge.values(), _ -> true);
     }
 
     /** Returns the uses of locks that have one of the names and have not ended. */
@@ -95,7 +95,7 @@ public final class UseSet {
 
     /** Returns the locks that may have the entry. */
     public List<Use> enteredBy(LockEntry entry) {
-        return select(index -> index.under(entry), use -> true);
+        return select(index -> index.under(entry), _ -> true);
     }
 
     public List<Use> lost() {
@@ -130,7 +130,7 @@ public final class UseSet {
 
     /** Returns the newest locks that have not ended. Empty only if all have. */
     public List<Use> newestOpen() {
-        List<Use> open = select(index -> List.of(), use -> !use.hold().isEnded());
+        List<Use> open = select(_ -> List.of(), use -> !use.hold().isEnded());
         return open.isEmpty()
                 ? select(index -> index.byAge.values(), use -> !use.hold().isEnded())
                 : open;
@@ -187,7 +187,7 @@ public final class UseSet {
             keys.add(use.hold().lease());
             keys.addAll(use.entries().all());
             keys.forEach(key ->
-                    byKey.computeIfAbsent(key, first -> new LinkedHashSet<>(2)).add(use));
+                    byKey.computeIfAbsent(key, _ -> new LinkedHashSet<>(2)).add(use));
             places.put(use, new Place(++added, keys));
             byAge.put(added, use);
             if (listening.add(use)) {
@@ -202,7 +202,7 @@ public final class UseSet {
                 byAge.remove(place.age());
                 place.keys()
                         .forEach(key -> byKey.computeIfPresent(
-                                key, (same, uses) -> uses.remove(use) && uses.isEmpty() ? null : uses));
+                                key, (_, uses) -> uses.remove(use) && uses.isEmpty() ? null : uses));
             }
         }
 

@@ -101,11 +101,11 @@ public final class HoldBack {
         OriginTracer.Trace trace = source.origins.follow(exchange, true);
         HoldBackLimit limit = source.limitFor(trace, ticker);
         Runnable excuse = RouteProgress.excuseOf(exchange);
-        LongConsumer heldFor = trace.origin().countWait().andThen(nanos -> excuse.run());
+        LongConsumer heldFor = trace.origin().countWait().andThen(_ -> excuse.run());
         Duration usual = asked.request().timeout();
         RouteStopCheck stop = new RouteStopCheck(source, exchange, current.redlock(), usual);
         if (patience == Patience.OUTAGE || limit.time().compareTo(usual) <= 0) {
-            return Optional.of(roomOf(current).enter(asked, limit, heldFor, stop::endsDelayedWait, now -> false));
+            return Optional.of(roomOf(current).enter(asked, limit, heldFor, stop::endsDelayedWait, _ -> false));
         }
         return Optional.of(roomOf(current)
                 .enter(asked.within(limit.time()), limit, heldFor, stop::endsDelayedWait, stop::endsWaitForHolder));

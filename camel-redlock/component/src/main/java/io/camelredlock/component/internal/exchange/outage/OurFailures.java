@@ -57,19 +57,17 @@ public final class OurFailures {
     }
 
     private static boolean isOurs(Throwable failure) {
-        if (failure instanceof LeaseLostException lost) {
-            return !lost.loss().wouldRecur();
-        }
-        if (failure instanceof LockTakenException taken) {
-            return taken.isOfDefaultTimeout();
-        }
-        if (failure instanceof LockNotAcquiredException) {
-            return Stream.of(failure.getSuppressed()).anyMatch(DefaultTimeout.class::isInstance);
-        }
-        return failure instanceof LeadershipLostException
-                || failure instanceof QuorumUnreachableException
-                || failure instanceof TakeoverPendingException
-                || failure instanceof RedlockClosedException;
+        return switch (failure) {
+            case LeaseLostException lost -> !lost.loss().wouldRecur();
+            case LockTakenException taken -> taken.isOfDefaultTimeout();
+            case LockNotAcquiredException _ ->
+                Stream.of(failure.getSuppressed()).anyMatch(DefaultTimeout.class::isInstance);
+            case LeadershipLostException _,
+                    QuorumUnreachableException _,
+                    TakeoverPendingException _,
+                    RedlockClosedException _ -> true;
+            default -> false;
+        };
     }
 
     /** Whether our failure or the stop of its route has ended the exchange. Its source must then not park the item. */

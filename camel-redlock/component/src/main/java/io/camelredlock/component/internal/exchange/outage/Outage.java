@@ -44,15 +44,14 @@ record Outage(String reason, Duration takeoverWait, List<Vote> votes) {
 
     /** Returns the outage that has caused the failure of an acquisition, if any. */
     static Optional<Outage> behind(@Nullable Throwable failure) {
-        if (failure instanceof CompletionException) {
-            return behind(failure.getCause());
-        }
-        if (failure instanceof TakeoverPendingException pending) {
-            return Optional.of(new Outage(String.valueOf(pending.getMessage()), pending.remaining(), pending.votes()));
-        }
-        return failure instanceof QuorumUnreachableException silent
-                ? Optional.of(new Outage(String.valueOf(silent.getMessage()), Duration.ZERO, silent.votes()))
-                : Optional.empty();
+        return switch (failure) {
+            case CompletionException wrapper -> behind(wrapper.getCause());
+            case TakeoverPendingException pending ->
+                Optional.of(new Outage(String.valueOf(pending.getMessage()), pending.remaining(), pending.votes()));
+            case QuorumUnreachableException silent ->
+                Optional.of(new Outage(String.valueOf(silent.getMessage()), Duration.ZERO, silent.votes()));
+            case null, default -> Optional.empty();
+        };
     }
 
     /** Whether the nodes answered with an error, which may concern only the name of one lock. */

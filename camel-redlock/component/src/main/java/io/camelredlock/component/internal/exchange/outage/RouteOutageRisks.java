@@ -95,7 +95,7 @@ record RouteOutageRisks(
     private static final StepSearch AROUND_LOCKS = transactionsAround(LOCKS_IN_TRANSACTION);
     private static final StepSearch AROUND_WAITS = transactionsAround(WAITS_IN_TRANSACTION);
     private static final StepSearch DETACHED_LOCKS = StepSearch.beforeDeadLetters(RouteOutageRisks::detachesLock);
-    private static final StepSearch HOLDERS = new StepSearch(any -> true, RouteOutageRisks::holdersOf);
+    private static final StepSearch HOLDERS = new StepSearch(_ -> true, RouteOutageRisks::holdersOf);
     private static final StepSearch KEPT_KEYS = StepSearch.of(
             OutlineStep::isAwaited,
             step -> step.definition instanceof IdempotentConsumerDefinition once
@@ -113,7 +113,7 @@ record RouteOutageRisks(
     private static final StepSearch TAKES_FOR_GOOD =
             StepSearch.of(OutlineStep::isAwaited, step -> ConsumerTable.mayTakeForGood(StepUris.polledBy(step)));
     private static final StepSearch NAMED_RESCUERS = new StepSearch(
-            any -> true,
+            _ -> true,
             step -> NextHandler.canEndFailure(step.definition) && !NextHandler.hidesFailure(step.definition)
                     ? StepDefinitions.caughtBy(step.definition)
                     : List.of());
@@ -229,7 +229,7 @@ record RouteOutageRisks(
      */
     private static HoldBackLimit ofDelivery(ConsumerProfile source, boolean hasKnownLocks, boolean reachesConsumer) {
         return source.deadline()
-                .filter(deadline -> hasKnownLocks ? reachesConsumer : !source.has(Trait.RECEIVES_COPIES))
+                .filter(_ -> hasKnownLocks ? reachesConsumer : !source.has(Trait.RECEIVES_COPIES))
                 .map(deadline -> HoldBackLimit.within(deadline.time(), deadline.name()))
                 .orElse(HoldBackLimit.HOUR);
     }
@@ -266,7 +266,7 @@ record RouteOutageRisks(
         }
         return Stream.concat(
                         source.losses().stream(),
-                        source.lossWhilePaused().filter(loss -> failsWhilePaused(outline)).stream())
+                        source.lossWhilePaused().filter(_ -> failsWhilePaused(outline)).stream())
                 .toList();
     }
 }

@@ -32,7 +32,7 @@ record SharedDoneFile(
 
     /** Call this once the file is back in its folder. */
     void keep() {
-        givenBack.computeIfAbsent(key(), none -> ConcurrentHashMap.newKeySet()).add(origin);
+        givenBack.computeIfAbsent(key(), _ -> ConcurrentHashMap.newKeySet()).add(origin);
         restoreIfNeeded();
     }
 

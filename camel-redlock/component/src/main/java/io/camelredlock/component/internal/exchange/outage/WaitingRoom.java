@@ -154,7 +154,7 @@ final class WaitingRoom {
             }
             admitParked(mayAsk ? 1 : 0, actions);
         }
-        waiter.result.exceptionally(failure -> {
+        waiter.result.exceptionally(_ -> {
             leave(waiter).run(); // the caller may have cancelled
             return Optional.empty();
         });
@@ -235,7 +235,7 @@ final class WaitingRoom {
     @GuardedBy("this")
     private void keepPlace(Waiter waiter) {
         if (waiter.acquisition.isExclusive()) {
-            delayed.computeIfAbsent(waiter.resources(), lock -> new TreeSet<>()).add(waiter.number);
+            delayed.computeIfAbsent(waiter.resources(), _ -> new TreeSet<>()).add(waiter.number);
         }
     }
 
@@ -292,7 +292,7 @@ final class WaitingRoom {
     /** Removes the waiter, and returns the action that cancels its acquisition. Idempotent. */
     private synchronized Runnable leave(Waiter waiter) {
         parked.remove(waiter);
-        delayed.computeIfPresent(waiter.resources(), (lock, delayedNumbers) -> {
+        delayed.computeIfPresent(waiter.resources(), (_, delayedNumbers) -> {
             delayedNumbers.remove(waiter.number);
             return delayedNumbers.isEmpty() ? null : delayedNumbers;
         });

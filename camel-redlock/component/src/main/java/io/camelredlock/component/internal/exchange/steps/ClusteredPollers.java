@@ -45,7 +45,7 @@ final class ClusteredPollers extends LifecycleStrategySupport {
 
     @Override
     public void onRoutesAdd(Collection<Route> routes) {
-        routes.forEach(route -> byId.compute(route.getRouteId(), (id, old) -> isClusteredPoller(route) ? route : null));
+        routes.forEach(route -> byId.compute(route.getRouteId(), (_, _) -> isClusteredPoller(route) ? route : null));
     }
 
     @Override

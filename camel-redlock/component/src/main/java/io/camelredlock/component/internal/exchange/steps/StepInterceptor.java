@@ -75,7 +75,7 @@ public final class StepInterceptor implements InterceptStrategy, Ordered {
     public Processor wrapProcessorInInterceptors(
             CamelContext context, NamedNode definition, @Nullable Processor given, @Nullable Processor nextTarget) {
         // A choice in precondition mode may have no step at all. Camel skips that only if nobody wraps it.
-        Processor target = given != null ? given : exchange -> {};
+        Processor target = given != null ? given : _ -> {};
         Processor plain = nextTarget != null ? nextTarget : target;
         List<String> path = new ArrayList<>();
         for (NamedNode node = definition; node != null; node = node.getParent()) {

@@ -28,7 +28,7 @@ public final class CompletionBatch {
      */
     public static <T extends Runnable> void collect(Class<T> kind, Supplier<T> empty, Consumer<T> add) {
         Map<Class<?>, Runnable> deferred = DEFERRED.get();
-        T action = deferred == null ? empty.get() : kind.cast(deferred.computeIfAbsent(kind, any -> empty.get()));
+        T action = deferred == null ? empty.get() : kind.cast(deferred.computeIfAbsent(kind, _ -> empty.get()));
         add.accept(action);
         if (deferred == null) {
             action.run();

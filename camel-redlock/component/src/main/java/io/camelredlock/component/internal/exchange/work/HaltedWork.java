@@ -134,7 +134,7 @@ public final class HaltedWork {
         }
         synchronized (ALL) {
             exists = true;
-            return Optional.of(ALL.computeIfAbsent(lock, first -> new HaltedWork()));
+            return Optional.of(ALL.computeIfAbsent(lock, _ -> new HaltedWork()));
         }
     }
 

@@ -57,19 +57,17 @@ public final class LaneStep {
     }
 
     private static @Nullable Object behind(Processor step, Object pool) {
-        if (step instanceof SendProcessor send) {
-            String queue = Lanes.ofQueue(send.getDestination());
-            return queue == null && send.getDestination().isRemote() ? Lanes.REPLIES : queue;
-        } else if (step instanceof ThreadsProcessor threads) {
-            return threads.getExecutorService();
-        } else if (step instanceof MulticastProcessor parts) {
-            return parts.isParallelProcessing() ? pool : null;
-        } else if (step instanceof Delayer || step instanceof Throttler) {
-            return pool;
-        }
-        boolean sendsAnywhere =
-                step instanceof SendDynamicProcessor || step instanceof Enricher || step instanceof RoutingSlip;
-        return sendsAnywhere ? Lanes.REPLIES : null;
+        return switch (step) {
+            case SendProcessor send -> {
+                String queue = Lanes.ofQueue(send.getDestination());
+                yield queue == null && send.getDestination().isRemote() ? Lanes.REPLIES : queue;
+            }
+            case ThreadsProcessor threads -> threads.getExecutorService();
+            case MulticastProcessor parts -> parts.isParallelProcessing() ? pool : null;
+            case Delayer _, Throttler _ -> pool;
+            case SendDynamicProcessor _, Enricher _, RoutingSlip _ -> Lanes.REPLIES;
+            default -> null;
+        };
     }
 
     /** Notes the thread of an exchange that has just begun, or has just entered a lane. */

@@ -116,7 +116,7 @@ public final class SentLocks {
             }
             if (hasTimeout && hasTurns(use.hold())) {
                 Runnable end = use.hold().turns().yieldTo(use.queuedWork(), ExchangeWork.lineageOf(exchange));
-                poll.afterEnd(polled -> end.run());
+                poll.afterEnd(_ -> end.run());
             } else {
                 leave(use, exchange);
             }

@@ -118,7 +118,7 @@ public final class ComponentLocks {
         Redlock redlock = redlock();
         EnginePermits shared = permits.compute(
                 count,
-                (key, known) -> known != null && known.redlock() == redlock // a cluster service may replace its engine
+                (_, known) -> known != null && known.redlock() == redlock // a cluster service may replace its engine
                         ? known
                         : new EnginePermits(redlock, new Permits(redlock, count)));
         return untilStop(shared.permits().acquireAsync(request, Runnable::run));
@@ -131,7 +131,7 @@ public final class ComponentLocks {
     })
     public <T> CompletableFuture<T> untilStop(CompletableFuture<T> acquiring) {
         waiting.add(acquiring);
-        acquiring.whenComplete((lease, failure) -> waiting.remove(acquiring));
+        acquiring.whenComplete((_, _) -> waiting.remove(acquiring));
         if (!isStarted()) { // The stop may have cancelled the other waits already.
             acquiring.cancel(true);
         }
@@ -295,7 +295,7 @@ public final class ComponentLocks {
 
     private void dropNames(@Nullable Hold lock) {
         for (String name : lock == null ? List.<String>of() : lock.names()) {
-            byName.computeIfPresent(name, (same, all) -> {
+            byName.computeIfPresent(name, (_, all) -> {
                 List<Hold> rest =
                         all.stream().filter(other -> !other.equals(lock)).toList();
                 return rest.isEmpty() ? null : rest;

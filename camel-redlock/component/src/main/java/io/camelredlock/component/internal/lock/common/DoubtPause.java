@@ -80,7 +80,7 @@ final class DoubtPause {
                 ExchangeResumer.resumeLater(over, thread, exchange, (_, _) -> rest.run());
                 return false;
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             leases.endDoubt();
         }

@@ -25,7 +25,7 @@ final class FreedWaiters {
     /** Counts a waiter of the source route, and returns the action that removes it. Null at the {@link #LIMIT}. */
     @Nullable
     Runnable tryAdd(@Nullable String sourceId) {
-        Semaphore room = roomBySource.computeIfAbsent(String.valueOf(sourceId), first -> new Semaphore(LIMIT));
+        Semaphore room = roomBySource.computeIfAbsent(String.valueOf(sourceId), _ -> new Semaphore(LIMIT));
         return room.tryAcquire() ? room::release : null;
     }
 

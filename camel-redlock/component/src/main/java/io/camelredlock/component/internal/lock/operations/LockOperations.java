@@ -59,7 +59,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Caller
     /** Applies the operation to each of the leases in which a transaction has the names of the step. */
     private StepResult.Pending beginEach(List<Hold> several, LockStepParameters call, Exchange exchange)
             throws LockNotHeldException {
-        CompletionStage<StepResult> all = CompletableFuture.completedFuture(resumed -> {});
+        CompletionStage<StepResult> all = CompletableFuture.completedFuture(_ -> {});
         for (Hold lock : several) {
             List<String> names =
                     call.resources().stream().filter(lock.names()::contains).toList();
@@ -102,7 +102,7 @@ public record LockOperations(ComponentLocks locks, LockSettings settings, Caller
         Duration ttl = call.ttl(locks.redlock());
         CompletionStage<Duration> extending = added != null ? lease.extendByAsync(added) : lease.extendAsync(ttl);
         return new StepResult.Pending(
-                extending.thenApply(left -> extended -> ResultHeaders.held(extended, call.resources(), lock)));
+                extending.thenApply(_ -> extended -> ResultHeaders.held(extended, call.resources(), lock)));
     }
 
     private StepResult.Pending release(LockStepParameters call, Exchange exchange) throws LockNotHeldException {

@@ -66,7 +66,7 @@ public final class LockedBlock extends DelegateAsyncProcessor {
         if (locks.isStarted()) {
             LockRules.check(policy, locks.redlock());
         } else {
-            context.addStartupListener((started, late) -> LockRules.check(policy, locks.redlock()));
+            context.addStartupListener((_, _) -> LockRules.check(policy, locks.redlock()));
         }
         super.doStart();
     }

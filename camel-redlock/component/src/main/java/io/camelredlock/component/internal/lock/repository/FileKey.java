@@ -225,7 +225,7 @@ final class FileKey extends TakenKey implements SynchronizationRouteAware {
                 markedKey = finalClaim == null ? key() : key.get();
                 Optional.ofNullable(finalClaim).map(Once.Claim::lease).ifPresent(this::watchWork);
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException failure) {
             LOG.warn("A file has grown since it was listed, and may run again: {}", failure.getMessage());

@@ -29,7 +29,7 @@ record FolderOptions(Endpoint endpoint) {
     /** Returns the {@code file:} endpoint that has created an exchange which no route has seen yet. */
     static Optional<FolderOptions> ofLocalFile(Exchange unrouted) {
         return Optional.ofNullable(unrouted.getFromEndpoint())
-                .filter(from -> unrouted.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE) != null)
+                .filter(_ -> unrouted.getProperty(ExchangePropertyKey.FILE_EXCHANGE_FILE) != null)
                 .flatMap(FolderOptions::of)
                 .filter(FolderOptions::isLocal);
     }

@@ -109,7 +109,7 @@ final class MessageKey extends TakenKey {
     }
 
     private WorkEnd.Listener atEnd(boolean removeOnFailure, RepositoryOperations keys) {
-        return (outcome, failure) -> {
+        return (outcome, _) -> {
             // Work that the loss of its lease has cut short must run again, whatever removeOnFailure says.
             if ((outcome == WorkOutcome.DONE && !isCutShort())
                     || (outcome == WorkOutcome.FAILED && !removeOnFailure && isHeld())) {

@@ -76,7 +76,7 @@ public final class RepositoryLifecycle extends LifecycleStrategySupport {
 
     private void begin() {
         RouteFindings.of(context).add(Check.of(RepositoryRouteCheck.class, this::risksOf));
-        context.getCamelContextExtension().registerEndpointCallback((uri, endpoint) -> {
+        context.getCamelContextExtension().registerEndpointCallback((_, endpoint) -> {
             serve(endpoint, false);
             return endpoint;
         });
@@ -138,7 +138,7 @@ public final class RepositoryLifecycle extends LifecycleStrategySupport {
     public void onRoutesAdd(Collection<Route> added) {
         for (Route route : added) {
             usedBy(route)
-                    .forEach(repository -> serving.computeIfAbsent(repository, first -> ConcurrentHashMap.newKeySet())
+                    .forEach(repository -> serving.computeIfAbsent(repository, _ -> ConcurrentHashMap.newKeySet())
                             .add(route));
         }
     }

@@ -201,7 +201,7 @@ public final class RepositoryOperations implements FinishedKeyCache.Store {
             boolean added = !isInProgress(key) && takePolled(key, exchange);
             pollsFail.set(false);
             return added;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         } catch (RuntimeException failure) {

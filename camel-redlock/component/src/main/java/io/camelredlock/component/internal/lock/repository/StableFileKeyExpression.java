@@ -55,7 +55,7 @@ final class StableFileKeyExpression extends ExpressionAdapter {
         if (file == null) {
             return key.evaluate(exchange, String.class);
         }
-        String first = listed.computeIfAbsent(file, unknown -> key.evaluate(exchange, String.class));
+        String first = listed.computeIfAbsent(file, _ -> key.evaluate(exchange, String.class));
         // This runs only on Camel 4.22 or later: earlier releases compute the key on exchanges that never complete.
         exchange.getExchangeExtension().addOnCompletion(new OrderedCompletion(OrderedCompletion.FIRST) {
             @Override

@@ -34,7 +34,7 @@ final class RunningTicks {
 
     /** Removes the run, unless a later one has replaced it after it lost its lease. */
     void remove(String name, JobRun run) {
-        byName.computeIfPresent(name, (same, tick) -> tick.run().equals(run) ? null : tick);
+        byName.computeIfPresent(name, (_, tick) -> tick.run().equals(run) ? null : tick);
     }
 
     /**

@@ -190,7 +190,7 @@ public record TickSource(
         if (quartz != null && !quartz.prepare(exchange, tick, hasBegun)) {
             return false;
         }
-        threads.execute(() -> consumer.getAsyncProcessor().process(exchange, sync -> {
+        threads.execute(() -> consumer.getAsyncProcessor().process(exchange, _ -> {
             if (exchange.getException() != null) {
                 consumer.getExceptionHandler()
                         .handleException("Error processing exchange", exchange, exchange.getException());

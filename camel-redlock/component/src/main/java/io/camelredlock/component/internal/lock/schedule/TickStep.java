@@ -224,7 +224,7 @@ public final class TickStep implements EndpointStep {
         }
         return engine.redlock()
                 .inspectAsync(resource)
-                .exceptionally(unanswered -> Optional.empty())
+                .exceptionally(_ -> Optional.empty())
                 .thenCompose(holder -> CompletableFuture.failedStage(new LockNotAcquiredException(
                         List.of(resource), Optional.empty(), holder.map(Holder::memberId), kept)));
     }

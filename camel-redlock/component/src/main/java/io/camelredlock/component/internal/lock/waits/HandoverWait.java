@@ -83,7 +83,7 @@ public final class HandoverWait {
                 .toList();
         CompletableFuture<Boolean> answer = locks.untilStop(new CompletableFuture<>());
         look(routes, CompletableFuture.completedFuture(false), answer);
-        return answer.exceptionally(componentStops -> false);
+        return answer.exceptionally(_ -> false);
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the look completes the answer

@@ -28,7 +28,7 @@ public record HeirWait(
         }
         CompletableFuture<Optional<Duration>> over = locks.untilStop(new CompletableFuture<>());
         look(now(), over);
-        CompletableFuture<Optional<Duration>> left = over.exceptionally(stopped -> Optional.empty());
+        CompletableFuture<Optional<Duration>> left = over.exceptionally(_ -> Optional.empty());
         try {
             return thread.await(left)
                     ? next.apply(left.resultNow())

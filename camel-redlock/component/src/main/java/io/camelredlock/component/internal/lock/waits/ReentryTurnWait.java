@@ -35,7 +35,7 @@ public record ReentryTurnWait(
         return thread.await(over)
                 ? next.apply(left())
                 : new StepResult.Pending(
-                        over.thenComposeAsync(any -> next.apply(left()).stage(), thread::continueElsewhere));
+                        over.thenComposeAsync(_ -> next.apply(left()).stage(), thread::continueElsewhere));
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // A look after the end of the wait does nothing.

@@ -34,7 +34,7 @@ public record SiblingWait(
     @SuppressWarnings("FutureReturnValueIgnored") // The step reads the failure.
     public StepResult.Pending on(CallersThread thread) {
         CompletableFuture<Boolean> isLeft = new CompletableFuture<>();
-        asked.stage().whenComplete((result, failure) -> isLeft.complete(false));
+        asked.stage().whenComplete((_, _) -> isLeft.complete(false));
         lookLater(isLeft);
         Function<Boolean, StepResult.Pending> next = left -> left ? beginAgain() : asked;
         try {

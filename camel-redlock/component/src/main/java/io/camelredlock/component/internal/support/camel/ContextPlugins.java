@@ -14,7 +14,7 @@ public final class ContextPlugins {
 
     /** Returns the instance, and creates it at the first call. A {@link LifecycleStrategy} then begins to listen. */
     public static <T> T once(CamelContext context, Class<T> type, Supplier<T> create) {
-        return once(context, type, create, created -> {});
+        return once(context, type, create, _ -> {});
     }
 
     /**

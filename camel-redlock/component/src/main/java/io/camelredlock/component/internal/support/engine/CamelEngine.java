@@ -129,7 +129,7 @@ public final class CamelEngine {
 
     /** Returns this engine while Spring closes the application and its executors still need locks; otherwise empty. */
     public Optional<Redlock> whileSpringCloses() {
-        return closed ? Optional.empty() : stop.endOfSpring().map(end -> forJavaCode());
+        return closed ? Optional.empty() : stop.endOfSpring().map(_ -> forJavaCode());
     }
 
     public GracefulStop stop() {

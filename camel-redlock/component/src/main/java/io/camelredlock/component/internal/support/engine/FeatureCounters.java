@@ -45,7 +45,7 @@ public final class FeatureCounters {
 
     private final Map<Event, Map<String, LongAdder>> counts = new EnumMap<>(Event.class);
     private final AtomicInteger heldBack = new AtomicInteger();
-    private Listener listener = (event, name, count) -> {};
+    private Listener listener = (_, _, _) -> {};
 
     FeatureCounters() {
         for (Event event : Event.values()) {

@@ -135,7 +135,7 @@ public final class GracefulStop {
     void close(Redlock engine, JobRegistry jobs, BooleanSupplier isUsedByJavaCode, Runnable disconnect) {
         Duration timeout = timeoutAfterRoutes();
         Duration wholeTimeout = timeout();
-        Optional<CompletableFuture<?>> laterEnd = endOfSpring().filter(end -> isUsedByJavaCode.getAsBoolean());
+        Optional<CompletableFuture<?>> laterEnd = endOfSpring().filter(_ -> isUsedByJavaCode.getAsBoolean());
         Runnable finish = () -> {
             awaitCalls(engine, isUsedByJavaCode, timeout, engine.threadLocks()::drain);
             disconnect.run();
@@ -145,7 +145,7 @@ public final class GracefulStop {
                         end -> {
                             engine.threadLocks().endLoopsAfter(wholeTimeout);
                             awaitCalls(engine, isUsedByJavaCode, timeout, engine.threadLocks()::beginStop);
-                            end.whenComplete((ended, never) -> finish.run());
+                            end.whenComplete((_, _) -> finish.run());
                         },
                         finish));
         if (context.isStarted() || context.isSuspended()) {

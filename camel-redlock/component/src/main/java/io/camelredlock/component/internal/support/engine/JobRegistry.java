@@ -34,7 +34,7 @@ public final class JobRegistry {
     private final Map<String, List<OwnedJob>> jobs = new ConcurrentSkipListMap<>();
     private final AtomicReference<CompletableFuture<?>> needed =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
-    private volatile Consumer<String> listener = name -> {};
+    private volatile Consumer<String> listener = _ -> {};
 
     private record OwnedJob(ScheduledJob job, @Nullable String owner) {}
 
@@ -98,7 +98,7 @@ public final class JobRegistry {
     }
 
     public void remove(ScheduledJob job) {
-        jobs.computeIfPresent(job.status().name(), (name, entries) -> {
+        jobs.computeIfPresent(job.status().name(), (_, entries) -> {
             List<OwnedJob> others =
                     entries.stream().filter(entry -> !entry.job().equals(job)).toList();
             return others.isEmpty() ? null : others;
@@ -145,7 +145,7 @@ public final class JobRegistry {
             close.run();
         } else {
             LOG.info("The engine stays open after Camel has stopped, because a scheduled job still runs.");
-            end.whenComplete((ended, failure) -> close.run());
+            end.whenComplete((_, _) -> close.run());
         }
     }
 }

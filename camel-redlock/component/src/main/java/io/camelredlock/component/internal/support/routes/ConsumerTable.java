@@ -168,7 +168,7 @@ public final class ConsumerTable {
         Endpoint source = EndpointInspector.sourceOf(endpoint);
         ConsumerRow row = new ConsumerRow(source.getEndpointUri(), name -> options.apply(source, name));
         EndpointInspector.kindsOf(source)
-                .forEach(kind -> ROWS.getOrDefault(kind, unknown -> {}).accept(row));
+                .forEach(kind -> ROWS.getOrDefault(kind, _ -> {}).accept(row));
         return row.profile();
     }
 

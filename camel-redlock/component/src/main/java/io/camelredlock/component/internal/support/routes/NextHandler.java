@@ -49,7 +49,7 @@ public enum NextHandler {
             if (inner.getParent() instanceof TryDefinition block
                     && !(inner instanceof CatchDefinition || inner instanceof FinallyDefinition)) {
                 for (CatchDefinition clause : block.getCatchClauses()) {
-                    if (catches(clause, clause.getOnWhen(), failed, any -> true)) {
+                    if (catches(clause, clause.getOnWhen(), failed, _ -> true)) {
                         boolean rollsBack = clause.getOutputs().stream().anyMatch(RollbackDefinition.class::isInstance);
                         return catches(clause, null, failed, NextHandler::isOurs) && !rollsBack ? NAMED : UNSKIPPED;
                     }
@@ -87,7 +87,7 @@ public enum NextHandler {
                 .flatMap(known -> known.getOutputs().stream())
                 .filter(OnExceptionDefinition.class::isInstance)
                 .map(OnExceptionDefinition.class::cast)
-                .filter(clause -> catches(clause, clause.getOnWhen(), failed, any -> true))
+                .filter(clause -> catches(clause, clause.getOnWhen(), failed, _ -> true))
                 .toList();
     }
 
@@ -123,7 +123,7 @@ public enum NextHandler {
     /** Whether the step is a dead letter channel, or a clause that would end this exception without naming it. */
     public static boolean isCatchAll(OutlineStep step, Class<?> exception) {
         return step.isDeadLetterChannel()
-                || (hidesFailure(step.definition) && lists(step.definition, exception, any -> true));
+                || (hidesFailure(step.definition) && lists(step.definition, exception, _ -> true));
     }
 
     private static boolean isOurs(String type) {

@@ -54,7 +54,7 @@ public final class RouteLinks {
     }
 
     private static <K> void add(Map<K, Set<Route>> index, K name, Route route) {
-        index.computeIfAbsent(name, first -> new LinkedHashSet<>()).add(route);
+        index.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(route);
     }
 
     synchronized void remove(Route route) {
@@ -68,7 +68,7 @@ public final class RouteLinks {
     }
 
     private static <K> void remove(Map<K, Set<Route>> index, K name, Route route) {
-        index.computeIfPresent(name, (key, all) -> all.remove(route) && all.isEmpty() ? null : all);
+        index.computeIfPresent(name, (_, all) -> all.remove(route) && all.isEmpty() ? null : all);
     }
 
     /** Whether a route works under the namespace, even if a supervising controller has yet to start it. */

@@ -124,7 +124,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
      * reached already for the same question. See {@link SharedWalk}.
      */
     public Stream<Route> newlyCalledBy(RouteOutline caller, Object question, Predicate<OutlineStep> accepted) {
-        return passing.walks.computeIfAbsent(question, first -> new SharedWalk()).from(caller.root(), accepted).stream()
+        return passing.walks.computeIfAbsent(question, _ -> new SharedWalk()).from(caller.root(), accepted).stream()
                 .flatMap(step -> routeOf(step).stream())
                 .filter(called -> !called.equals(caller.route()));
     }
@@ -181,8 +181,7 @@ public final class RouteOutlines extends LifecycleStrategySupport {
     }
 
     private Map<OutlineStep, Map<Object, OutlineStep>> answersOf(StepSearch search) {
-        return (search.isPassing() ? passing.answers : answers)
-                .computeIfAbsent(search, first -> new ConcurrentHashMap<>());
+        return (search.isPassing() ? passing.answers : answers).computeIfAbsent(search, _ -> new ConcurrentHashMap<>());
     }
 
     private Supplier<List<OutlineStep>> routesAt(OutlineStep.Target target) {
@@ -306,12 +305,12 @@ public final class RouteOutlines extends LifecycleStrategySupport {
 
         private void moveTo(String present) {
             if (!present.equals(address)) {
-                byAddress.computeIfPresent(address, (key, all) -> all.remove(this) && all.isEmpty() ? null : all);
+                byAddress.computeIfPresent(address, (_, all) -> all.remove(this) && all.isEmpty() ? null : all);
                 address = present;
             }
             if (!present.isEmpty()) {
                 byAddress
-                        .computeIfAbsent(present, first -> new CopyOnWriteArraySet<>())
+                        .computeIfAbsent(present, _ -> new CopyOnWriteArraySet<>())
                         .add(this);
             }
         }

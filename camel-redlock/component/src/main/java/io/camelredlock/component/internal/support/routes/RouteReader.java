@@ -66,7 +66,7 @@ final class RouteReader {
         Map<String, Queue<Processor>> byId = new HashMap<>(); // steps of one route may share an id
         for (Processor built : route == null ? Set.<Processor>of() : new LinkedHashSet<>(route.filter("*"))) {
             if (built instanceof IdAware named) {
-                byId.computeIfAbsent(named.getId(), first -> new ArrayDeque<>()).add(built);
+                byId.computeIfAbsent(named.getId(), _ -> new ArrayDeque<>()).add(built);
             }
         }
         List<OutlineStep> steps = new ArrayList<>(childrenOf(definition, byId, route != null));
@@ -130,7 +130,7 @@ final class RouteReader {
             Processor processor = namesakes == null ? null : namesakes.poll();
             Object bean = processor instanceof IdempotentConsumer once
                     ? once.getIdempotentRepository()
-                    : beans.computeIfAbsent(step, first -> StepDefinitions.beanOf(context, step));
+                    : beans.computeIfAbsent(step, _ -> StepDefinitions.beanOf(context, step));
             List<OutlineStep.Target> targets = processor instanceof SendProcessor send
                     ? List.of(targetOf(send.getDestination()))
                     : urisOf(step)
@@ -205,8 +205,7 @@ final class RouteReader {
         try {
             return resolved.computeIfAbsent(
                     text,
-                    first ->
-                            Objects.toString(EndpointHelper.resolveEndpointUriPropertyPlaceholders(context, text), ""));
+                    _ -> Objects.toString(EndpointHelper.resolveEndpointUriPropertyPlaceholders(context, text), ""));
         } catch (RuntimeException parameterOfTemplate) {
             return text;
         }

@@ -21,7 +21,7 @@ final class SharedWalk {
     /** Returns what the route reaches through the accepted steps that admit it. */
     List<OutlineStep> from(OutlineStep route, Predicate<OutlineStep> accepted) {
         return route.reach(step -> accepted.test(step)
-                && (route.equals(firstCallers.computeIfAbsent(step, free -> route))
-                        || route.equals(secondCallers.computeIfAbsent(step, free -> route))));
+                && (route.equals(firstCallers.computeIfAbsent(step, _ -> route))
+                        || route.equals(secondCallers.computeIfAbsent(step, _ -> route))));
     }
 }

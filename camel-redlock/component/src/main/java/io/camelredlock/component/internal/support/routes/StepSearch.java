@@ -45,7 +45,7 @@ public record StepSearch(
     }
 
     public static StepSearch anywhere(Predicate<OutlineStep> wanted) {
-        return of(any -> true, wanted);
+        return of(_ -> true, wanted);
     }
 
     public static StepSearch beforeDeadLetters(Predicate<OutlineStep> wanted) {
@@ -106,14 +106,14 @@ public record StepSearch(
         Map<OutlineStep, List<OutlineStep>> earlier = new HashMap<>();
         for (OutlineStep step : unanswered) {
             for (OutlineStep next : step.next()) {
-                earlier.computeIfAbsent(next, none -> new ArrayList<>(1)).add(step);
+                earlier.computeIfAbsent(next, _ -> new ArrayList<>(1)).add(step);
             }
         }
         Map<OutlineStep, Map<Object, OutlineStep>> found = new HashMap<>();
         Deque<OutlineStep> behind = new ArrayDeque<>();
         origins.forEach((origin, answer) -> answer.forEach((label, bearer) -> {
             for (OutlineStep step = origin; step != null; step = behind.poll()) {
-                if (found.computeIfAbsent(step, none -> new LinkedHashMap<>(2)).putIfAbsent(label, bearer) == null) {
+                if (found.computeIfAbsent(step, _ -> new LinkedHashMap<>(2)).putIfAbsent(label, bearer) == null) {
                     behind.addAll(earlier.getOrDefault(step, List.of()));
                 }
             }

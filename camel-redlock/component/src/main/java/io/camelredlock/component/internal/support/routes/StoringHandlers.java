@@ -134,7 +134,7 @@ public final class StoringHandlers {
     private boolean stores(OutlineStep handler) {
         return (handler.isDeadLetterChannel()
                         || handler.is("onFallback")
-                        || NextHandler.lists(handler.definition, failure, any -> true))
+                        || NextHandler.lists(handler.definition, failure, _ -> true))
                 && mayStore(handler);
     }
 

@@ -48,7 +48,7 @@ public final class UnawaitedWork {
         if (outline == null) {
             return true;
         }
-        for (OutlineStep step : outline.root().reach(any -> true)) {
+        for (OutlineStep step : outline.root().reach(_ -> true)) {
             if (isNeverCounted(step) || (step.is("wireTap", "aggregate", "resequence") && !isDrained(step, outline))) {
                 return true;
             }

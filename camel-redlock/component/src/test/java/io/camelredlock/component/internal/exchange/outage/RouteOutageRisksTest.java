@@ -55,10 +55,8 @@ final class RouteOutageRisksTest extends WithoutRedis {
             (kind.equals("policy") ? route.policy(ref) : route.transacted(ref)).to("redlock:a");
         });
 
-        assertThat(outlook.costsOfWaiting(Duration.ofMinutes(1)))
-                .hasSize(2)
-                .asString()
-                .contains("database connection", "for only 8000 ms");
+        assertThat(outlook.holdsTransaction()).isTrue();
+        assertThat(outlook.limit().time()).isEqualTo(Duration.ofSeconds(8));
     }
 
     @Test
@@ -68,12 +66,12 @@ final class RouteOutageRisksTest extends WithoutRedis {
         RouteOutageRisks outlook =
                 outlookOf(r -> r.from("jms:in").autoStartup(false).transacted().to("redlock:a"));
 
-        assertThat(outlook.costsOfWaiting(Duration.ofMinutes(1))).isEmpty();
+        assertThat(outlook.holdsTransaction()).isFalse();
     }
 
     @ParameterizedTest
-    @CsvSource({"TO, 1", "WIRE_TAP, 0"})
-    void aTappedCopyKeepsNoDatabaseConnection(Call call, int warnings) throws Exception {
+    @CsvSource({"TO, true", "WIRE_TAP, false"})
+    void aTappedCopyKeepsNoDatabaseConnection(Call call, boolean keeps) throws Exception {
         context.getRegistry().bind("manager", new DataSourceTransactionManager(new DriverManagerDataSource()));
         RouteOutageRisks outlook = outlookOf(r -> {
             RouteDefinition route = r.from("jms:in").autoStartup(false);
@@ -82,7 +80,7 @@ final class RouteOutageRisksTest extends WithoutRedis {
             r.from("direct:lock").to("redlock:a");
         });
 
-        assertThat(outlook.costsOfWaiting(Duration.ofMinutes(1))).hasSize(warnings);
+        assertThat(outlook.holdsTransaction()).isEqualTo(keeps);
     }
 
     @ParameterizedTest
