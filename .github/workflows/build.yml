@@ -81,7 +81,7 @@ jobs:
           name: test-reports-${{ matrix.run }}
           path: "**/target/**/*-reports"
 
-  # The stage "windows" runs the same tests under wine.
+  # The stage "applications" runs the same tests under wine.
   windows:
     runs-on: windows-latest
     timeout-minutes: 45
@@ -98,10 +98,10 @@ jobs:
         run: .\mvnw.cmd --batch-mode -Dfast -Prun -pl "camel-redlock/bom,camel-redlock/starter,camel-redlock/testkit" -am install
       - name: Run the tests of the first pages
         run: .\mvnw.cmd --batch-mode -f .ci/applications/first-steps/pom.xml test
-      - name: Run the line "windows" of .ci/selections
+      - name: Run the line "applications/windows" of .ci/selections
         shell: bash
         run: |
-          classes=$(tr -d ' ' <.ci/selections | sed -n 's/^windows;.*;//p')
+          classes=$(tr -d ' ' <.ci/selections | sed -n 's/^applications.windows;.*;//p')
           ./mvnw --batch-mode -Dfast -pl camel-redlock/component -am -Dtest=none -Dit.test="$classes" verify
       - name: Keep the test reports
         if: failure()

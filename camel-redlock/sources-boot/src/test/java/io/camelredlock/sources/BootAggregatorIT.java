@@ -43,7 +43,6 @@ import org.springframework.transaction.PlatformTransactionManager;
 /** Follows both cures of {@code followers-send-groups} on PostgreSQL, with the pool and transactions of Spring Boot. */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 final class BootAggregatorIT {
 
     private static final List<String> FINDING = List.of("work:followers-send-groups");

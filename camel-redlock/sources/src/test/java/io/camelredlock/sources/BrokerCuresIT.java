@@ -30,7 +30,6 @@ import org.springframework.amqp.rabbit.retry.ImmediateRequeueMessageRecoverer;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 @Execution(ExecutionMode.CONCURRENT)
 final class BrokerCuresIT {
 

@@ -29,7 +29,6 @@ import software.amazon.awssdk.services.s3.S3Client;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 @Execution(ExecutionMode.CONCURRENT)
 final class BucketCuresIT {
 

@@ -47,7 +47,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 @Execution(ExecutionMode.CONCURRENT)
 final class DebeziumRefusalIT {
 

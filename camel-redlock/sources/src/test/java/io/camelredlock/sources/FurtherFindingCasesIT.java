@@ -26,7 +26,6 @@ import software.amazon.awssdk.services.s3.S3Client;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 final class FurtherFindingCasesIT {
 
     @Test

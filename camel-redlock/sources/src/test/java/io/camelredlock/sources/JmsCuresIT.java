@@ -38,7 +38,6 @@ import org.springframework.jms.connection.CachingConnectionFactory;
 /** Runs the cures of early-acknowledgement and jms-topic-not-durable on Artemis. Its dead letters count as rejected. */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 @Execution(ExecutionMode.CONCURRENT)
 final class JmsCuresIT {
 

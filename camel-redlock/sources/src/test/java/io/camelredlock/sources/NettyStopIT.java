@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** An orderly change of leader meets a running line of a plain {@code master:} route on Netty. */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 final class NettyStopIT extends LeavingLeader {
 
     private final InetAddress loopback = InetAddress.getLoopbackAddress();

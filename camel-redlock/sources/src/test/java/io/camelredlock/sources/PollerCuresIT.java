@@ -31,7 +31,6 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 /** Runs the cures of the findings about folders and tables on a calm day, with a bad item, and through a lost lease. */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 @Execution(ExecutionMode.CONCURRENT)
 final class PollerCuresIT {
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("sources")
 @Execution(ExecutionMode.CONCURRENT)
 final class SourcesIT {
 

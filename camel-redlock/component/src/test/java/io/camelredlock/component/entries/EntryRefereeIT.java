@@ -53,7 +53,7 @@ import org.springframework.transaction.TransactionStatus;
  * match.
  */
 @Tag("slow")
-@Tag("entries")
+@Tag("matrix")
 @Tag("camel-contract")
 final class EntryRefereeIT {
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dredlock.long=true} runs all cells, and {@code -Dhandovers.only='MASTER-FTP-.*'} the cases that match.
  */
 @Tag("slow")
-@Tag("handovers")
+@Tag("matrix")
 @Tag("camel-contract")
 final class HandOverRefereeIT {
 

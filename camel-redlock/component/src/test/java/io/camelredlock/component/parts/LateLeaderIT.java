@@ -36,7 +36,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * A leader's JVM freezes in its last step, and the next leader reads the same file. Whichever ends second, the file is
  * archived.
  */
-@Tag("outages")
+@Tag("matrix")
 @Tag("slow")
 @Tag("lengthy")
 class LateLeaderIT {

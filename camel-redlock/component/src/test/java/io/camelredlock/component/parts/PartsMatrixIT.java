@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Dredlock.long=true} runs all cells of the folders, and {@code -Dparts.only=REGEX} those that match.
  */
 @Isolated("keeps hundreds of threads busy")
-@Tag("outages")
+@Tag("matrix")
 @Tag("slow")
 class PartsMatrixIT {
 

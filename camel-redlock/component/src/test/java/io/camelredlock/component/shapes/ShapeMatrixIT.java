@@ -36,7 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * pairs. {@code -Dredlock.long=true} runs all cases, and {@code -Dshapes.only=REGEX} those that match, with their log.
  */
 @Isolated("reads the log, and keeps hundreds of threads busy")
-@Tag("shapes")
+@Tag("matrix")
 @Tag("slow")
 @Tag("camel-contract")
 class ShapeMatrixIT {

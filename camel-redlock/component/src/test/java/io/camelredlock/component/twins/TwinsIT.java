@@ -61,7 +61,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * gives each case one Redis or three, and Camel's MDC logging or none.
  */
 @Tag("slow")
-@Tag("twins")
+@Tag("matrix")
 @Isolated("replaces the MDC")
 final class TwinsIT {
 

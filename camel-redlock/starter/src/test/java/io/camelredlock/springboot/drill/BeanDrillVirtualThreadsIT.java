@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 @Tag("scenario")
-@Tag("virtual-threads")
+@Tag("alone")
 final class BeanDrillVirtualThreadsIT {
 
     private static final String VIRTUAL_THREADS = "spring.threads.virtual.enabled";

@@ -34,7 +34,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /** On one member, a {@code @Scheduled} method behaves the same with {@code @OncePerTick} and without. */
 @Tag("slow")
-@Tag("twins")
+@Tag("matrix")
 @Tag("camel-contract")
 final class ScheduledTwinsIT {
 

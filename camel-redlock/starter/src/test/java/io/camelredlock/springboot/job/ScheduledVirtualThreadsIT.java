@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** The twins of {@link ScheduledTwinsIT} on Spring Boot's virtual threads. */
 @Tag("slow")
 @Tag("scenario")
-@Tag("virtual-threads")
+@Tag("alone")
 final class ScheduledVirtualThreadsIT {
 
     @Test

@@ -23,7 +23,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /** A stop waits for a job on a virtual thread, although Spring's scheduler does not. */
 @Tag("slow")
-@Tag("stops")
+@Tag("matrix")
 final class StopDuringJobIT {
 
     private static final String VIRTUAL_THREADS = "spring.threads.virtual.enabled=true";

@@ -24,7 +24,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Calls the same methods with the annotation and without it. The manual lists no difference, so none is allowed. */
 @Tag("slow")
-@Tag("twins")
+@Tag("matrix")
 final class WithLockTwinsIT extends OneShop {
 
     enum Propagated {

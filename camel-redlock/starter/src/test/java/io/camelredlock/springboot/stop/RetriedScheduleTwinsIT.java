@@ -40,7 +40,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
  * closes. Its call ends as it does without the lock. That twin is also the control: it must count overlaps.
  */
 @Tag("slow")
-@Tag("stops")
+@Tag("matrix")
 final class RetriedScheduleTwinsIT {
 
     private enum Ending {

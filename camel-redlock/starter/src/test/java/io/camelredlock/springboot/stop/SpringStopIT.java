@@ -46,7 +46,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
 /** Spring lets its executors finish after Camel has stopped. Their work gets its locks, and their loops end. */
 @Tag("slow")
-@Tag("stops")
+@Tag("matrix")
 @Tag("camel-contract")
 final class SpringStopIT {
 

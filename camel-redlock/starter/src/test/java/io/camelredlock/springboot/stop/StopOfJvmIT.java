@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("stops")
+@Tag("matrix")
 final class StopOfJvmIT {
 
     @TestFactory

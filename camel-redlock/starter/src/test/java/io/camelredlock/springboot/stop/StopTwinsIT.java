@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A stop of Camel or Spring finishes the same work with locks as without. {@code -Dstops.only='ASYNC.*'} picks cases.
  */
 @Tag("slow")
-@Tag("stops")
+@Tag("matrix")
 final class StopTwinsIT {
 
     private static final String ONLY = System.getProperty("stops.only");

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * default ttl, restart until 100 namespaces have moved, and run on every topology.
  */
 @Tag("slow")
-@Tag("workload")
+@Tag("alone")
 @Tag("scenario")
 final class BalancedJvmsIT {
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a stop of Camel does to Java code that works under a lock. */
 @Tag("slow")
-@Tag("stops")
+@Tag("matrix")
 @Tag("camel-contract")
 @Isolated
 final class StopOfCallsIT extends TwoMembers {

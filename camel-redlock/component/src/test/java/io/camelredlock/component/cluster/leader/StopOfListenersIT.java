@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A stopping leader tells the application's listeners and routes, and keeps its lease until they have returned. */
 @Tag("slow")
-@Tag("stops")
+@Tag("matrix")
 @Tag("camel-contract")
 final class StopOfListenersIT extends TwoMembers {
 

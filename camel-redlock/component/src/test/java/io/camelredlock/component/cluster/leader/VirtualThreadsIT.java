@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Camel runs on virtual threads with one carrier thread, as in a container with one CPU. */
 @Tag("slow")
 @Tag("scenario")
-@Tag("virtual-threads")
+@Tag("alone")
 class VirtualThreadsIT {
 
     private static final String RESULT = "result: ";

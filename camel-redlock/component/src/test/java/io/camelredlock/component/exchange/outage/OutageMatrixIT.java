@@ -39,7 +39,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * match, with their log.
  */
 @Isolated("reads the log, and keeps hundreds of threads busy")
-@Tag("outages")
+@Tag("matrix")
 @Tag("slow")
 @Tag("lengthy")
 class OutageMatrixIT {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * runs 2,000 exchanges on each topology.
  */
 @Tag("slow")
-@Tag("workload")
+@Tag("alone")
 @Tag("scenario")
 final class PermitsAcrossJvmsIT {
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("keeps all cores busy")
 @Tag("slow")
 @Tag("scenario")
+@Tag("alone")
 final class SoakIT {
 
     private static final int EXCHANGES = LONG ? 10_000 : 900;

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("workload")
+@Tag("alone")
 final class FolderCrashIT {
 
     private static final int KILLS = LONG ? 5 : 1;

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("workload")
+@Tag("alone")
 final class KilledConsumersIT {
 
     private static final int ORDERS = LONG ? 10_000 : 300;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @Tag("scenario")
-@Tag("workload")
+@Tag("alone")
 final class TicksAcrossJvmsIT {
 
     private static final Duration PAUSE = Duration.ofSeconds(7);

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** JVMs share one job while they are killed, stopped and replaced. The long form lasts 100 ticks. */
 @Tag("slow")
 @Tag("scenario")
-@Tag("workload")
+@Tag("alone")
 final class TicksThroughDeploymentsIT {
 
     private static final int TICKS = LONG ? 100 : 20;
