@@ -149,8 +149,8 @@ final class ProofMutants {
             new Mutation(
                     "S-J4 an attempt mints on new data",
                     "acquire.lua",
-                    "onlyMarker ~= '' and",
-                    "false and",
+                    "onlyMarker ~= marker",
+                    "false",
                     "RollCallTest#attemptThatMeetsAFlushCostsTheHolderNothing(true)"),
             new Mutation(
                     "S-J5 an overtaker signs",
