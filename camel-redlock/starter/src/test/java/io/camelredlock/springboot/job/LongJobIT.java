@@ -12,8 +12,6 @@ import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -41,10 +39,25 @@ final class LongJobIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void theRepeatAfterARestartOfRedisBeginsOnlyWhenTheRunHasEnded(int servers) {
-        try (JobMembers members = new JobMembers(servers)) {
+    @Test
+    void theRunOutlastsARestartOfTheOnlyRedisAndIsNotRepeated() {
+        try (JobMembers members = new JobMembers(1)) {
+            startBoth(members);
+
+            members.nodes.get(0).kill();
+            members.nodes.get(0).restartEmpty();
+
+            soon().during(WORK.dividedBy(2)).atMost(WORK).until(() -> members.notes.size() == 1);
+            members.mayEnd.countDown();
+            soon().until(() -> members.nodes.get(0).get("redlock:report").isEmpty());
+            soon().during(Duration.ofSeconds(15)).until(() -> members.notes.size() == 2);
+            assertThat(members.notes).containsExactly("first begins", "first ends");
+        }
+    }
+
+    @Test
+    void theRepeatAfterARestartOfAllMastersBeginsOnlyWhenTheRunHasEnded() {
+        try (JobMembers members = new JobMembers(3)) {
             startBoth(members);
 
             members.nodes.forEach(RedisNode::kill);
