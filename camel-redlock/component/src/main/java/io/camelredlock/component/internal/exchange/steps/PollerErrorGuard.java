@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * keep its lease, and no member would poll again. Thread-safe.
  *
  * <p>In plain Camel, the Error unwinds the thread past all error handlers, so the file or row stays at its source. That
- * must not change, or a handler that was written for bad input would discard it. So the Error still passes every handler,
- * but from guard to guard instead of through the stack.
+ * must not change, or a handler that was written for bad input would discard it. So the Error still passes every
+ * handler, but from guard to guard instead of through the stack.
  *
  * <p>Each run of a step has one guard, and each guard knows the one {@code around} it. An exchange carries the guard of
  * the step that it is in, and so does each copy that the step makes. A guard lives through these events:

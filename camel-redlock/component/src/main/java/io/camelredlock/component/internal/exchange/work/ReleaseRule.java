@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Decides what a release step, or the end of a policy's block, does to a lock or permit. It often sends no release,
  * because others may still need the lease. Stateless.
  *
- * <p>A lease stays on Redis while its {@link Hold} has a <em>user</em>: an exchange, a transaction or a call. An exchange
- * can take the same lock several times, and each time counts as an <em>entry</em>. So a release step only gives back one
- * entry. With its last entry the exchange <em>leaves</em> the hold, and the hold releases the lease after its last user.
+ * <p>A lease stays on Redis while its {@link Hold} has a <em>user</em>: an exchange, a transaction or a call. An
+ * exchange can take the same lock several times, and each time counts as an <em>entry</em>. So a release step only
+ * gives back one entry. With its last entry the exchange <em>leaves</em> the hold, and the hold releases the lease
+ * after its last user.
  *
  * <p>The release must not come before a commit, or the next holder would read old data. The first row that applies
  * decides. The last column is what the step reports if the lock has no other user.
@@ -39,10 +40,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A caller's transaction, as of {@code @Transactional}, takes no permit, and no lock with
  * {@code holdUntilCommit=false}.
  *
- * <p>Queues add two rules. An exchange that has sent the lock to {@code seda:} is a <em>sender</em>, and stays a user beside
- * the queued exchange. It may leave a permit or such a lock even in a transacted route, so that the queued exchange can
- * enter. And the release step of a queued exchange makes its senders leave too, unless another queued exchange still uses
- * the lock.
+ * <p>Queues add two rules. An exchange that has sent the lock to {@code seda:} is a <em>sender</em>, and stays a user
+ * beside the queued exchange. It may leave a permit or such a lock even in a transacted route, so that the queued
+ * exchange can enter. And the release step of a queued exchange makes its senders leave too, unless another queued
+ * exchange still uses the lock.
  */
 public final class ReleaseRule {
 

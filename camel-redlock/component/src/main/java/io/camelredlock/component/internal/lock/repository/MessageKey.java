@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The idempotent key of one message, from the step that takes it until it is marked as done or freed. Thread-safe.
  *
- * <p>Camel drives a repository through {@code add}, {@code confirm} and {@code remove}, but those calls do not say whether
- * the work is done. {@code confirm} also comes before the commit, after a caught failure, and at the end of a dead letter
- * route. So the key follows its work with a {@link WorkEnd}, which decides, and takes Camel's calls only as hints.
+ * <p>Camel drives a repository through {@code add}, {@code confirm} and {@code remove}, but those calls do not say
+ * whether the work is done. {@code confirm} also comes before the commit, after a caught failure, and at the end of a
+ * dead letter route. So the key follows its work with a {@link WorkEnd}, which decides, and takes Camel's calls only as
+ * hints.
  *
  * <pre>
  * event                                        method      the key
@@ -32,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * Camel removes it                             remove      is freed, unless a retry has succeeded meanwhile
  * </pre>
  *
- * <p>The methods from {@code isCompletionOf} to {@code hasFailed} answer another exchange that asks for the same key: whether
- * it would wait for itself, and whether this attempt has stopped. {@link FileKey} does the same job for a folder's consumer.
+ * <p>The methods from {@code isCompletionOf} to {@code hasFailed} answer another exchange that asks for the same key:
+ * whether it would wait for itself, and whether this attempt has stopped. {@link FileKey} does the same job for a
+ * folder's consumer.
  */
 final class MessageKey extends TakenKey {
 
