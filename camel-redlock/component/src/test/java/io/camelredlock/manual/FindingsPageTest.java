@@ -25,7 +25,7 @@ final class FindingsPageTest {
 
     @Test
     void someCheckReportsEachId() {
-        String sources = Repository.files("camel-redlock/component/src/main/java/**/internal/*/*.java")
+        String sources = Repository.files("camel-redlock/component/src/main/java/**/internal/*/*/*.java")
                 .map(Repository::read)
                 .collect(Collectors.joining());
 

@@ -46,6 +46,7 @@ class ModelAgainstRedisIT {
     private static final Duration END_OF_HOUR = Duration.ofMinutes(1);
 
     @Test
+    @Tag("thorough")
     void theSameCommandsGetTheSameAnswers(RedisNodes nodes) {
         List<RandomSteps> episodes = compare(nodes.get(0), Scripts::of);
 

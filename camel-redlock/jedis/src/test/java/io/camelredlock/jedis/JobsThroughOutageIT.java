@@ -225,6 +225,7 @@ final class JobsThroughOutageIT {
     }
 
     @Test
+    @Tag("thorough")
     void withoutRepeatsAWaitingMemberFailsTheTickOfADeadOne() {
         Member first = new Member("first").withoutRepeats().work(run -> {});
         Member second = new Member("second").withoutRepeats().standBy();

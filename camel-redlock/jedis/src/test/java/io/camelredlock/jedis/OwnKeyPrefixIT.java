@@ -90,6 +90,7 @@ final class OwnKeyPrefixIT {
     }
 
     @Test
+    @Tag("thorough")
     void aLostMarkerStillMakesTheNextHolderWait(RedisNodes nodes) throws Exception {
         JedisOptionsBuilder shop = on(nodes.addresses()).keyPrefix("shop:");
         assertLocks(shop);
@@ -99,6 +100,7 @@ final class OwnKeyPrefixIT {
     }
 
     @Test
+    @Tag("thorough")
     void unknownNodesStillMakeTheFirstHolderWait() {
         RedisNodes.Builder unknown =
                 RedisNodes.builder().backend(RedisBackend.EMBEDDED).nodes(1).unknown();

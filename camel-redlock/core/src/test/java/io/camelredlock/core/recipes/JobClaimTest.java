@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,7 @@ final class JobClaimTest extends HourlyJobScene {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("thorough")
     void theStatusShowsAHungRunWithItsMember(Outage outage) {
         Member worker = new Member("worker");
         Member other = new Member("other");

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -211,6 +212,7 @@ final class ReturningRunTest extends HourlyJobScene {
 
     @ParameterizedTest
     @CsvSource({"LONG_RESTART, 0", "LONG_RESTART, 30", "EMPTY_RESTART, 0", "EMPTY_RESTART, 30"})
+    @Tag("thorough")
     void aRunThatEndsLongBeforeRedisReturnsIsDone(Outage outage, long secondsInOutage) {
         Member worker = new Member("worker");
         Member other = new Member("other");

@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members that come and go around an hourly job, in virtual time. */
@@ -159,6 +160,7 @@ final class ScheduledJobTest {
     }
 
     @Test
+    @Tag("thorough")
     void aRunThatHangsLeavesTheNextTickOverdue() {
         ScheduledJob job = job().start(hanging::add, run -> {});
 

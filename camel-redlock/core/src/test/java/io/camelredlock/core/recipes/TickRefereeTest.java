@@ -20,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * time. No runs may overlap, and each tick must be done, or be reported as dropped or failed. The one excuse is a tick
  * of which no record can exist: Redis has lost its data, and all members that knew the job are gone.
  */
+@Tag("thorough")
 final class TickRefereeTest {
 
     private static final long INTERVAL = 120;

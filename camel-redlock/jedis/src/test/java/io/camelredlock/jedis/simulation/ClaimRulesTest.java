@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ class ClaimRulesTest {
     }
 
     @Test
+    @Tag("thorough")
     void otherCallerOfTheMemberWaitsBeforeTheClaimArrives() {
         Member worker = member("worker");
         worker.link(0).refuse(command -> command.verb() == Verb.CLAIM);

@@ -8,11 +8,13 @@ import io.camelredlock.component.fixture.Findings;
 import io.camelredlock.component.fixture.JmsBroker;
 import io.camelredlock.component.fixture.LeavingLeader;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A route has the transaction that we advise, and a handler that sends a bad message to an error queue. */
+@Tag("thorough")
 final class ErrorQueueCureIT extends LeavingLeader {
 
     @RegisterExtension

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.camel.Exchange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,6 +129,7 @@ final class PermitStepsIT extends OneLockContext {
             operation=oncePerTick&separator=,     | cannot be combined with separator
             operation=oncePerTick&scope=manual    | cannot be combined with scope=manual
             """)
+    @Tag("thorough")
     void refusesBadOptionsAtTheStart(String options, String message) {
         assertThatThrownBy(() -> startRoutes(r -> r.from("direct:call").to("redlock:partner?" + options)))
                 .hasStackTraceContaining(message);

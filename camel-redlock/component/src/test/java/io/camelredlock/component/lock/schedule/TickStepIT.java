@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.camel.Exchange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,7 @@ final class TickStepIT extends TwoTickingContexts {
     }
 
     @Test
+    @Tag("thorough")
     void aTransactionThatStandsByKeepsTheLocksThatItKeeps() throws Exception {
         startBoth(r -> {
             r.from("direct:lock").to("redlock:" + name + "-row?timeout=3s");
@@ -93,6 +95,7 @@ final class TickStepIT extends TwoTickingContexts {
     }
 
     @Test
+    @Tag("thorough")
     void aTransactionKeepsItsTickWhileItWaitsForAnotherAndFailsWithBothNames() throws Exception {
         second.component().getConfiguration().setTimeout(1_000L);
         startBoth(r -> {

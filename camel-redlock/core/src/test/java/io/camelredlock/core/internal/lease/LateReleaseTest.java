@@ -50,7 +50,9 @@ final class LateReleaseTest {
     void anAttemptWhoseReplyTheOutageSwallowsLeavesNoWaitBehind() {
         scene = new DoubtScene(1, Takeover.ROLL_CALL, RedlockOptions.builder());
         scene.worker.link(0).loseReplies(true);
-        scene.worker.redlock().acquireAsync(DoubtScene.request(scene.worker).timeout(Duration.ZERO));
+        CompletableFuture<Optional<Lease>> unheard = scene.worker
+                .redlock()
+                .acquireAsync(DoubtScene.request(scene.worker).timeout(Duration.ZERO));
         scene.outage(true);
         scene.worker.link(0).loseReplies(false);
         assertThat(scene.cluster.holders("stock")).isOne();
@@ -61,6 +63,7 @@ final class LateReleaseTest {
         scene.pass(5);
         assertThat(scene.cluster.holders("stock")).isOne();
         assertThat(rival).isNotDone();
+        assertThat(unheard).isCompletedExceptionally();
 
         cut(scene.worker, false);
 

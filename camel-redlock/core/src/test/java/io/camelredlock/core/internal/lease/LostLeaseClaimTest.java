@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a claim begins and ends, in virtual time and with the default options (S-X). */
@@ -211,6 +212,7 @@ final class LostLeaseClaimTest {
     }
 
     @Test
+    @Tag("thorough")
     void anotherThreadWaitsEvenIfItReachesTheNodeBeforeTheClaim() {
         Lease lease = work(request(worker));
         member.link(0)

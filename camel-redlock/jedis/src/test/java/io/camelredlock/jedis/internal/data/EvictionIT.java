@@ -124,6 +124,7 @@ final class EvictionIT {
     }
 
     @Test
+    @Tag("thorough")
     void logAndHealthWarnWhileLocksWaitAndWhenMarksAreInDanger() {
         try (CapturedLog log = new CapturedLog()) {
             Redlock engine = engines.connected(nodes, TTL);

@@ -37,6 +37,7 @@ final class MixedTtlIT {
 
     @Test
     @Tag("servers")
+    @Tag("thorough")
     void aRollingChangeOfTheTtlHandsOverAsUsual() {
         Redlock old = member(10);
         LeaderElection leader = compete(old);

@@ -176,6 +176,7 @@ final class SweptMarksIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"-zadd", "-zrem", "-zrange"})
+    @Tag("thorough")
     void aMemberThatMayNotSweepGivesItsMarksAnExpiryAndWarns(String forbidden) {
         redis.command("ACL", "SETUSER", "limited", "reset", "on", ">password", "~*", "+@all", forbidden);
         Redlock engine = Engines.connected(engines.connect(

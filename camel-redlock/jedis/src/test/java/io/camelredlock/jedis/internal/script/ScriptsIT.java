@@ -196,8 +196,9 @@ class ScriptsIT extends SingleNodeFixture {
         assertThat(redis.get(KEY)).isEmpty();
         assertThat(ends).isNotNull();
         assertThat(meta())
-                .containsOnlyKeys("c", "m", "x")
+                .containsOnlyKeys("c", "m", "r", "x")
                 .containsEntry("m", "")
+                .containsEntry("r", "")
                 .containsEntry("x", "0");
         assertThat(conversation.ask(release("job", MINE))).isEqualTo(Answer.lost("absent"));
     }
