@@ -79,11 +79,17 @@ final class Pairs {
         changes.print();
     }
 
-    /** Few callers leave the JIT compiler a share of the cores. */
+    /** One node has code of its own, the roll call, which the JIT compiler must have seen too. */
     private void warmUp(ClientProcess client) {
-        try (RedisNodes nodes = RedisNodes.start(3)) {
-            client.connect(nodes.addresses()).warmUp(scale.warmUpLocks());
-            for (int i = 0; i < scale.pick(1, 10); i++) {
+        warmUp(client, 3);
+        warmUp(client, 1);
+    }
+
+    /** Few callers leave the JIT compiler a share of the cores. */
+    private void warmUp(ClientProcess client, int count) {
+        try (RedisNodes nodes = RedisNodes.start(count)) {
+            client.connect(nodes.addresses()).warmUp(scale.warmUpLocks() / 2);
+            for (int i = 0; i < scale.pick(1, 5); i++) {
                 client.race(MANY, LAP);
                 client.race(1, LAP.multipliedBy(2));
             }
