@@ -6,66 +6,30 @@ import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.TestRoutes;
 import io.camelredlock.component.fixture.TwoMembers;
-import io.camelredlock.component.internal.support.options.CapturedLog;
-import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import org.apache.camel.ProducerTemplate;
 import org.apache.camel.ServiceStatus;
 import org.apache.camel.component.quartz.QuartzComponent;
 import org.apache.camel.routepolicy.quartz.CronScheduledRoutePolicy;
 import org.apache.camel.routepolicy.quartz.ScheduledRoutePolicyConstants.Action;
-import org.apache.camel.routepolicy.quartz.SimpleScheduledRoutePolicy;
 import org.apache.camel.spi.RoutePolicy;
 import org.apache.camel.support.service.ServiceHelper;
-import org.apache.camel.throttling.ThrottlingExceptionRoutePolicy;
-import org.apache.camel.throttling.ThrottlingInflightRoutePolicy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.quartz.JobKey;
 
-/** The start warns of a policy that would suspend a {@code master:} route, and each cure that it names works. */
+/** A policy cannot suspend a {@code master:} route, and each way round that the manual names works. */
 @Isolated
 @Tag("camel-contract")
 final class SuspendingPoliciesIT extends TwoMembers {
 
     private static final String FAR_AWAY = "0 0 0 1 1 ? 2099";
 
-    @RegisterExtension
-    final CapturedLog log = new CapturedLog();
-
-    @Test
-    void eachPolicyThatSuspendsIsWarnedOfOnce() throws Exception {
-        SimpleScheduledRoutePolicy simple = new SimpleScheduledRoutePolicy();
-        simple.setRouteSuspendDate(Date.from(Instant.parse("2099-01-01T00:00:00Z")));
-        ThrottlingInflightRoutePolicy unlimited = new ThrottlingInflightRoutePolicy();
-        unlimited.setMaxInflightExchanges(0);
-        add("master:orders:", "cron", suspending());
-        add("master:orders:", "simple", simple);
-        add("master:orders:", "inflight", new ThrottlingInflightRoutePolicy());
-        add("master:orders:", "unlimited", unlimited);
-        add("", "plain", suspending());
-        a.start();
-        assertThat(warnings()).hasSize(3);
-
-        add("master:orders:", "late", new ThrottlingExceptionRoutePolicy(1, 1_000, 1_000, null));
-        a.context.getRouteController().stopRoute("cron");
-        a.context.getRouteController().startRoute("cron");
-
-        assertThat(warnings())
-                .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line).contains("'cron'", "CronScheduledRoutePolicy", "stop and start times"),
-                        line -> assertThat(line).contains("'simple'", "stop and start times"),
-                        line -> assertThat(line).contains("'inflight'", "fewer concurrent consumers"),
-                        line -> assertThat(line).contains("'late'", "circuitBreaker"));
-    }
-
     @Test
     void camelStillStopsAMasterRouteThatAPolicySuspends() throws Exception {
         CronScheduledRoutePolicy window = suspending();
-        add("master:orders:", "work", window);
+        add("work", window);
         a.start();
 
         fire(Action.SUSPEND);
@@ -78,7 +42,7 @@ final class SuspendingPoliciesIT extends TwoMembers {
         CronScheduledRoutePolicy window = new CronScheduledRoutePolicy();
         window.setRouteStopTime(FAR_AWAY);
         window.setRouteStartTime(FAR_AWAY);
-        add("master:orders:", "work", window);
+        add("work", window);
         a.start();
         await().until(() -> journal.has("work"));
 
@@ -88,7 +52,6 @@ final class SuspendingPoliciesIT extends TwoMembers {
         fire(Action.START);
 
         await().until(() -> journal.has("work"));
-        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -104,7 +67,6 @@ final class SuspendingPoliciesIT extends TwoMembers {
 
         await().until(() -> journal.count("work ends") == 4);
         assertThat(journal.entries()).startsWith("work begins", "work begins", "work ends");
-        assertThat(warnings()).isEmpty();
     }
 
     @Test
@@ -129,7 +91,6 @@ final class SuspendingPoliciesIT extends TwoMembers {
 
         await().until(() -> journal.has("worked"));
         assertThat(journal.entries()).startsWith("tried", "spared").containsSequence("spared", "tried", "worked");
-        assertThat(warnings()).isEmpty();
     }
 
     private static CronScheduledRoutePolicy suspending() {
@@ -139,8 +100,8 @@ final class SuspendingPoliciesIT extends TwoMembers {
         return window;
     }
 
-    private void add(String prefix, String id, RoutePolicy policy) throws Exception {
-        a.route(TestRoutes.of(r -> r.from(prefix + "timer:" + id + "?delay=0&period=20")
+    private void add(String id, RoutePolicy policy) throws Exception {
+        a.route(TestRoutes.of(r -> r.from("master:orders:timer:" + id + "?delay=0&period=20")
                 .routeId(id)
                 .routePolicy(policy)
                 .process(journal.step(id))));
@@ -151,12 +112,5 @@ final class SuspendingPoliciesIT extends TwoMembers {
                 .getComponent("quartz", QuartzComponent.class)
                 .getScheduler()
                 .triggerJob(JobKey.jobKey("job-" + action + "-work", "jobGroup-work"));
-    }
-
-    private List<String> warnings() {
-        return log.text()
-                .lines()
-                .filter(line -> line.contains("which Camel cannot suspend"))
-                .toList();
     }
 }

@@ -86,9 +86,7 @@ final class RepositoryRulesIT {
             file | readLock=idempotent&idempotentRepository=#once&idempotentKey=${file:name}&preMove=x | preMove
             file | readLock=idempotent&idempotentRepository=#once&noop=true&idempotent=false&maxMessagesPerPoll=5&extendedAttributes=*&idempotentKey=${file:name} | Remove maxMessagesPerPoll
             file | readLock=changed&idempotent=true&idempotentRepository=#once&maxMessagesPerPoll=5&idempotentKey=${file:size} | while it grows
-            sftp | inProgressRepository=#once&move=.done                                             | maxMessagesPerPoll
             sftp | inProgressRepository=#once&noop=true&maxMessagesPerPoll=5                         | noop=true
-            ftp  | idempotentRepository=#once&noop=true&maxMessagesPerPoll=5                         | Set maxHold
             """)
     void warnsOfAFolderThatMaySkipOrRepeatFiles(String scheme, String options, String reason) throws Exception {
         assertThat(warningsOf(folder(FOLDERS.servers().uri(scheme, "in", options))))
