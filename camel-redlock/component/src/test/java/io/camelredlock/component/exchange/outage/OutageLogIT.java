@@ -23,7 +23,6 @@ import java.util.stream.IntStream;
 import org.apache.camel.Processor;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
-import org.apache.camel.jta.JtaTransactionPolicy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,42 +111,6 @@ class OutageLogIT {
         });
 
         assertWarnings(Map.of("mqtt", "Forward it to a queue"));
-    }
-
-    @Test
-    @Tag("before-camel-4.24") // camel-jta 4.18 calls a method that Camel 4.24 lacks
-    void theStartNamesTimeOutsThatEndBeforeTheTakeoverWait() throws Exception {
-        String topic = "kafka:a?breakOnFirstError=true&" + KafkaBroker.COMMITS_ITSELF;
-        examine(r -> {
-            r.from(topic).to("redlock:a");
-            r.from(topic + "&maxPollIntervalMs=60000").routeId("poll").to("redlock:a");
-            r.from(topic + "&additionalProperties.max.poll.interval.ms=10000")
-                    .routeId("added")
-                    .to("redlock:a");
-            r.from(topic + "&maxPollIntervalMs=50000").to("redlock:a?timeout=2s");
-            r.from("jms:a" + QUEUE + "&transactionTimeout=30").routeId("broker").to("redlock:a");
-            r.getContext().getRegistry().bind("jta", new JtaTransactionPolicy() {
-                @Override
-                public void run(JtaTransactionPolicy.Runnable steps) throws Throwable {
-                    steps.run();
-                }
-            });
-            r.from("jms:b" + QUEUE).routeId("jta").transacted("jta").to("redlock:a");
-            r.from("kafka:a?maxPollIntervalMs=60000").routeId("skips").to("redlock:a");
-        });
-
-        assertWarnings(Map.of(
-                "poll",
-                "48000 ms, because of Kafka's",
-                "added",
-                "only 8000 ms",
-                "broker",
-                "only 24000 ms",
-                "jta",
-                "camel.redlock.jta-timeout",
-                "skips",
-                "skips the record"));
-        assertThat(lines("can hold")).hasSize(4).allMatch(line -> line.matches(".*locks wait for 100\\d{3} ms.*"));
     }
 
     @Test

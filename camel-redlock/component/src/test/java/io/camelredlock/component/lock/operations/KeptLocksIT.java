@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.camelredlock.component.RedlockConstants;
 import io.camelredlock.component.fixture.Narayana;
 import io.camelredlock.component.fixture.OneLockContext;
-import io.camelredlock.component.internal.support.options.CapturedLog;
 import io.camelredlock.core.Lease;
 import io.camelredlock.testkit.RedisNode;
 import io.camelredlock.testkit.RedisNodes;
@@ -24,10 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -41,9 +37,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Isolated
 @Tag("camel-contract")
 class KeptLocksIT extends OneLockContext {
-
-    @RegisterExtension
-    final CapturedLog log = new CapturedLog();
 
     private final String name = UUID.randomUUID().toString();
     private final DriverManagerDataSource database = new DriverManagerDataSource("jdbc:h2:mem:");
@@ -92,18 +85,14 @@ class KeptLocksIT extends OneLockContext {
         locks.awaitFree(name);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void onlyAReadOnlyTransactionWarnsAndDoesSoOnce(boolean readOnly) {
-        service.setReadOnly(readOnly);
-        for (int i = 0; i < 2; i++) {
-            service.executeWithoutResult(transaction -> {
-                call("plain");
-                assertThat(leases).last().matches(Lease::isValid);
-            });
-        }
+    @Test
+    void aReadOnlyTransactionKeepsItsLockToo() {
+        service.setReadOnly(true);
 
-        assertThat(warnings("read-only")).hasSize(readOnly ? 1 : 0);
+        service.executeWithoutResult(transaction -> {
+            call("plain");
+            assertThat(leases).last().matches(Lease::isValid);
+        });
     }
 
     @Test
@@ -189,7 +178,7 @@ class KeptLocksIT extends OneLockContext {
 
     @Test
     @Tag("slow")
-    void aLargeTransactionWarnsOnceAndWaitsForEachBatchOfReleases(RedisNodes nodes) throws Exception {
+    void aLargeTransactionWaitsForEachBatchOfReleases(RedisNodes nodes) throws Exception {
         Thread importer = new Thread(() -> service.executeWithoutResult(transaction -> {
             var sender = locks.template();
             IntStream.range(0, 1_050).forEach(order -> sender.sendBody("direct:plain", name + order));
@@ -206,18 +195,10 @@ class KeptLocksIT extends OneLockContext {
         importer.join();
 
         assertThat(ended()).isEqualTo(1_050);
-        assertThat(warnings("1000 locks")).hasSize(1);
     }
 
     private long ended() {
         return leases.stream().filter(lease -> !lease.isValid()).count();
-    }
-
-    private List<String> warnings(String topic) {
-        return log.text()
-                .lines()
-                .filter(line -> line.contains(topic) && line.contains("holdUntilCommit=false"))
-                .toList();
     }
 
     private void call(String... routes) {

@@ -39,10 +39,10 @@ final class FindingsLogTest extends WithoutRedis {
     @CsvSource(
             delimiter = '|',
             value = {
-                "findings.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
-                "findings.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
-                "outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | read-lock-kept",
-                "repository.RepositoryRouteCheck | Route 'sorted' uses | key-not-eager"
+                "admin.findings.ClusteredRouteWarnings | Route 'caller' has an aggregator in memory | open-groups",
+                "admin.findings.ClusteredSubRouteWarning | Route 'called' begins with direct: and has | called-route-stops-first",
+                "exchange.outage.SourceRoutes | Route 'sorted' can lose messages: a good exchange fails if | read-lock-kept",
+                "lock.repository.RepositoryRouteCheck | Route 'sorted' uses | key-not-eager"
             })
     void aLineKeepsItsLoggerLevelAndOpeningWords(String logger, String opening, String id, @TempDir Path inbox)
             throws Exception {
