@@ -42,8 +42,6 @@ class OutageLogIT {
     @RegisterExtension
     static final JmsBroker BROKER = new JmsBroker();
 
-    private static final String QUEUE = "?transacted=true";
-
     private final CapturedLog log = new CapturedLog();
     private final RedisNodes nodes = RedisNodes.start(3);
 
