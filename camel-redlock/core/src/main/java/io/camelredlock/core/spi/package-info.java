@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the engine needs from outside: nodes, clocks and meters. It uses nothing of the engine. <strong>This package is
- * no API</strong>, and any release may change it.
+ * The engine gets its nodes, clocks and meters through this package, which uses nothing of the engine. <strong>This
+ * package is no API</strong>, and any release may change it.
  *
  * <p>redlock-jedis implements {@link io.camelredlock.core.spi.Node}, with these types:
  *

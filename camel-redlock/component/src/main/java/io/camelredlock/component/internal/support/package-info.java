@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The lowest wing: what all features need. It uses no other wing.
+ * The lowest wing serves all features, and uses no other wing.
  *
  * <pre>
  * options   reads and checks the settings

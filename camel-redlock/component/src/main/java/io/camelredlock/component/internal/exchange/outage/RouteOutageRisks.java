@@ -29,7 +29,8 @@ import org.apache.camel.Route;
 import org.apache.camel.model.IdempotentConsumerDefinition;
 
 /**
- * What one route can do with an item, such as a file or a message, when Redis is away or a lease is lost. Immutable.
+ * This record tells how one route treats an item, such as a file or a message, when Redis is away or a lease is lost.
+ * Immutable.
  *
  * <p>A good item must not be lost because of us. It can <em>wait</em> until Redis is back, or <em>go back</em> to its
  * source and come again. Which of these is safe depends on the consumer and on the steps, so {@link #of} works it out
@@ -43,7 +44,7 @@ import org.apache.camel.model.IdempotentConsumerDefinition;
  * Does a handler keep it instead?       namedRescuers                          GiveBack
  * How long may it wait?                 the least of the three limits          SourceRoute
  * May it wait beyond its timeout?       outwaitsHolder, outwaitsOutage         HoldBack
- * What must the start warn of?          warnings, holdsTransaction             SourceRoutes
+ * Must the start warn?                  warnings, holdsTransaction             SourceRoutes
  * Which routes can skip all this?       mayMeetLeases, holdingComponents       SourceRoute
  * </pre>
  *
@@ -80,7 +81,7 @@ record RouteOutageRisks(
         List<String> holdingComponents,
         List<NamedNode> namedRescuers) {
 
-    /** What it costs to hold an exchange back if the route {@link #holdsTransaction}. */
+    /** The start reports this risk for a route that {@link #holdsTransaction}. */
     static final Risk WAIT_IN_TRANSACTION = new Risk(
             FindingId.WAIT_IN_TRANSACTION,
             "waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What every lock step needs: its names and options, the thread on which it waits, and its result. Start at {@code
- * ComponentLocks}, which has the locks of one component.
+ * This package gives every lock step its names and options, the thread on which it waits, and its result. Start at
+ * {@code ComponentLocks}, which has the locks of one component.
  */
 @NullMarked
 package io.camelredlock.component.internal.lock.common;
