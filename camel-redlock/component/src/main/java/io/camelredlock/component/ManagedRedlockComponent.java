@@ -22,12 +22,12 @@ public final class ManagedRedlockComponent {
         return report.get().engine().member();
     }
 
-    @ManagedAttribute(description = "Whether enough nodes vote now")
+    @ManagedAttribute(description = "Whether enough nodes can grant locks now")
     public boolean isQuorum() {
         return report.get().engine().quorum();
     }
 
-    @ManagedAttribute(description = "The state of each node: ok, or the reason why it does not vote")
+    @ManagedAttribute(description = "The state of each node: ok, or the reason why it cannot grant locks")
     public Map<String, String> getNodes() {
         return report.get().engine().nodes();
     }

@@ -35,7 +35,7 @@ public final class ManagedRedlockService {
         return service.status().name();
     }
 
-    @ManagedAttribute(description = "Whether enough nodes vote now")
+    @ManagedAttribute(description = "Whether enough nodes can grant locks now")
     public boolean isQuorum() {
         return service.report().engine().quorum();
     }
@@ -45,7 +45,7 @@ public final class ManagedRedlockService {
         return service.member().isLeaving();
     }
 
-    @ManagedAttribute(description = "The state of each node: ok, or the reason why it does not vote")
+    @ManagedAttribute(description = "The state of each node: ok, or the reason why it cannot grant locks")
     public Map<String, String> getNodes() {
         return service.report().engine().nodes();
     }

@@ -15,11 +15,11 @@ final class FindingsPageTest {
     private static final List<String> IDS =
             Stream.of(FindingId.values()).map(FindingId::toString).toList();
 
-    /** Ids with the same fix share their text. */
+    /** Ids with the same harm share a row. */
     @Test
-    void eachIdHasOneSectionWithAHarmAndAFix() {
+    void eachIdHasOneAnchorInARowWithItsHarm() {
         assertThat(ManualPage.of("src-docs/reference/findings.md")
-                        .find("(?m)^### `(.+)`(?=(?:\\n\\n### .+)*\\n\\n(?:[^#\\n].*\\n)+\\n\\*\\*Fix:\\*\\* )"))
+                        .find("<a id=\"([\\w-]+)\"></a>`\\1`(?=.* \\| \\S.+ \\|\\n)"))
                 .containsExactlyInAnyOrderElementsOf(IDS);
     }
 

@@ -96,11 +96,11 @@ record ManualPage(Path file, String text) {
     }
 
     private boolean hasAnchor(String anchor) {
-        return find("(?m)^[#=]+ (.+)")
+        Stream<String> headings = find("(?m)^[#=]+ (.+)")
                 .map(title -> title.toLowerCase(Locale.ROOT)
                         .replaceAll("[^\\w -]", "")
-                        .replace(' ', '-'))
-                .anyMatch(anchor::equals);
+                        .replace(' ', '-'));
+        return Stream.concat(headings, find("<a id=\"([\\w-]+)\">")).anyMatch(anchor::equals);
     }
 
     private String prose() {

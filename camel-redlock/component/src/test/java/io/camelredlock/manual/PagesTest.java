@@ -69,12 +69,14 @@ final class PagesTest {
                 .toList();
 
         assertThat(page.text()).contains("(add-the-starter.md)");
-        assertThat(snippets.stream().skip(2)).allMatch(Snippet::isWholeFile, "shows a whole file");
+        assertThat(snippets)
+                .filteredOn(snippet -> !snippet.language().matches("xml|kotlin"))
+                .allMatch(Snippet::isWholeFile, "shows a whole file");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"address", "sentinel"})
-    void theTableHasTheTestedSettings(String name) {
+    void theManualHasTheTestedSettingsForAFailover(String name) {
         Path tested =
                 Repository.ROOT.resolve("camel-redlock/starter/src/test/resources/failover/" + name + ".properties");
         List<String> settings = Repository.read(tested)
@@ -83,14 +85,14 @@ final class PagesTest {
                 .filter(setting -> !setting.matches("`(nodes|key-prefix)=.*"))
                 .toList();
 
-        assertThat(ManualPage.of("src-docs/redis/settings.md").text().lines())
-                .anySatisfy(row -> assertThat(row).contains(settings));
+        assertThat(ManualPage.of("src-docs/redis/waits.md").text().lines())
+                .anySatisfy(line -> assertThat(line).contains(settings));
     }
 
     @ParameterizedTest
     @EnumSource
-    void usersFindEveryCauseOfAWait(TakeoverCause cause) {
-        assertThat(ManualPage.of("src-docs/redis/waits.md").text())
+    void everyCauseOfAWaitIsExplained(TakeoverCause cause) {
+        assertThat(ManualPage.of("src-docs/internals/takeover.md").text())
                 .contains("`" + cause.name().toLowerCase(Locale.ROOT) + "`");
     }
 
@@ -165,7 +167,7 @@ final class PagesTest {
         assertThat(page.brokenLinks()).containsExactly("README.md#gone", "gone.md", "#gone");
         assertThat(page.missingFiles()).containsExactly(".ci/gone", "GoneIT", "gone/Snippet.java");
         String waits = "src-docs/redis/waits.md";
-        assertThat(ManualPage.deadReferences("See " + waits + "#other-waits, or " + waits + "#gone."))
+        assertThat(ManualPage.deadReferences("See " + waits + "#shorter-waits, or " + waits + "#gone."))
                 .containsExactly(waits + "#gone");
     }
 

@@ -19,7 +19,7 @@ final class PreviousManualTest {
     private static final Pattern TABLE = Pattern.compile(
             "(?m)^(?:// generated: (\\S+)\\n\\|===\\n)?\\| (?:option|name \\| type)(.*)\\n.*\\n((?:\\| .*\\n)+)");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|([^|]*)");
-    private static final Pattern FINDING = Pattern.compile("(?m)^### `([a-z-]+)`");
+    private static final Pattern FINDING = Pattern.compile("(?m)(?:^### |</a>)`([a-z-]+)`");
 
     /** The value is a default, the type of a header, or empty. */
     private record Entry(String table, String name, String value) {}
@@ -53,7 +53,7 @@ final class PreviousManualTest {
                         .map(row -> new Entry(
                                 table.group(1) == null ? "page" : table.group(1),
                                 row.group(1),
-                                table.group(2).startsWith(" | meaning")
+                                table.group(2).matches(" \\| (meaning|without it).*")
                                         ? ""
                                         : row.group(2).strip())));
         return Stream.concat(rows, FINDING.matcher(page).results().map(id -> new Entry("findings", id.group(1), "")));

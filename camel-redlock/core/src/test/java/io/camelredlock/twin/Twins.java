@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Twins<C> {
 
     /** The page with the table, from the folder of a module. */
-    public static final Path PAGE = Path.of("../../src-docs/reference/differences.md");
+    public static final Path PAGE = Path.of("../../src-docs/internals/differences.md");
 
     /** Runs to its end, and notes all that it can see. */
     @FunctionalInterface

@@ -128,7 +128,7 @@ final class LateMailIT {
         assertThat(repeated()).isEmpty();
     }
 
-    /** This and the next tests show what src-docs/reference/known-issues.md admits. */
+    /** This and the next tests show what src-docs/internals/known-faults.md admits. */
     @Test
     void aHeaderThatDeletesStillLosesAMail() throws Exception {
         start(r ->

@@ -105,7 +105,7 @@ record Row(String source, String orderly, String lostLease, String crash, String
     }
 
     boolean clearsRepository() {
-        return adds("[the route that clears `inProgress`");
+        return adds("this route, which clears `inProgress`");
     }
 
     boolean hasOneStep() {

@@ -20,7 +20,7 @@ import org.redisson.Redisson;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
-/** Follows src-docs/guides/switching.md from Redisson's locks. Both libraries use the same Redis and the same name. */
+/** Follows src-docs/start/redisson.md from Redisson's locks. Both libraries use the same Redis and the same name. */
 @Tag("slow")
 @Tag("lengthy")
 final class RedissonSwitchIT {

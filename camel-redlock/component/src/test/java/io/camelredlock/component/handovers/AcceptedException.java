@@ -46,11 +46,11 @@ enum AcceptedException {
         boolean outlivesLease = flow.leavesNamespace() && fault != Fault.LOST;
         return switch (this) {
             case LONG_QUEUED_WORK -> cell.isMaster() && outlivesLease && keptSecond;
-            // HandOverCase avoids the moment of src-docs/reference/known-issues.md#a-queued-item-is-overlooked.
+            // HandOverCase avoids the moment of src-docs/internals/known-faults.md#a-queued-item-is-overlooked.
             case ITEM_LEAVES_QUEUE -> false;
             case QUEUE_UNDER_POLICY -> !cell.isMaster() && outlivesLease;
             // HandOverCase leaves these cases out: src-docs/reference/findings.md#clustered-routes
-            // and src-docs/reference/known-issues.md#a-poller-acknowledges-too-late.
+            // and src-docs/internals/known-faults.md#a-poller-acknowledges-too-late.
             case QUEUE_STOPS_FIRST, BESIDE_REDLOCK_ROUTE -> false;
             case PARALLEL_ON_COMPLETION ->
                 flow == Flow.PARALLEL_ON_COMPLETION

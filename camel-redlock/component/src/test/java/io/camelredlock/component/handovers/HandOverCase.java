@@ -70,7 +70,7 @@ record HandOverCase(boolean isMaster, Input input, Flow flow, Event event, boole
     /**
      * At these events Camel trusts a single count, which right after a read can miss the item, as {@code
      * ItemLeavingQueueIT} shows. To admit that fault here would also excuse a stop that never waits for the queue. See
-     * src-docs/reference/known-issues.md#a-queued-item-is-overlooked.
+     * src-docs/internals/known-faults.md#a-queued-item-is-overlooked.
      */
     private boolean mayOverlookQueuedItem() {
         return isMaster

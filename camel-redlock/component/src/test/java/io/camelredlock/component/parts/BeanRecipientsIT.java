@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** A recipientList calls beans, which have no steps of their own. The bean "book" meets our failure once. */
+/** A recipientList calls beans, which have no steps of their own. The bean "book" meets a lock failure once. */
 @Tag("camel-contract")
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Our failure passes the catch-alls of a route whose source delivers again. All other failures still reach them. */
+/** A lock failure passes the catch-alls of a route whose source delivers again. All other failures still reach them. */
 @Tag("camel-contract")
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)

@@ -101,8 +101,8 @@ record Cell(Source source, Shape shape, Handler handler, Hold hold, boolean hold
     }
 
     /**
-     * A tick has no item, so its catch-alls get our failure. For the rest, see
-     * src-docs/reference/known-issues.md#a-good-part-is-also-set-aside.
+     * A tick has no item, so its catch-alls get a lock failure. For the rest, see
+     * src-docs/internals/known-faults.md#a-good-part-is-also-set-aside.
      */
     boolean maySetGoodPartAside() {
         if (source != Source.TICK) {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** If a source that usually delivers again may not do so, our failure reaches whatever could rescue the item. */
+/** If a source that usually delivers again may not do so, a lock failure reaches whatever could rescue the item. */
 @Tag("camel-contract")
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)

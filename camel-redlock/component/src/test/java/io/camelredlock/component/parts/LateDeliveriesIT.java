@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Artemis drops a message after ten deliveries. The bean "book" meets our failure in the first six. */
+/** Artemis drops a message after ten deliveries. The bean "book" meets a lock failure in the first six. */
 @Tag("camel-contract")
 @Tag("slow")
 class LateDeliveriesIT extends OneItem {
@@ -147,7 +147,7 @@ class LateDeliveriesIT extends OneItem {
                                 .doCatch(Exception.class)
                                 .setBody(constant("failed"))),
                 Named.of(
-                        "dead letters that meet our failure too",
+                        "dead letters that meet a lock failure too",
                         route -> deadLetters(route, "direct:closed").to(BOOK)));
     }
 

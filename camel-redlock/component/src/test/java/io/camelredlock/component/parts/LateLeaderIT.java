@@ -101,7 +101,7 @@ class LateLeaderIT {
     }
 
     /**
-     * See src-docs/reference/known-issues.md#a-remote-archive-loses-a-file. This leader is cut off, and not frozen,
+     * See src-docs/internals/known-faults.md#a-remote-archive-loses-a-file. This leader is cut off, and not frozen,
      * because after a thaw the stop of its consumer may break its move.
      */
     @ParameterizedTest

@@ -26,7 +26,7 @@ final class MarksBesideReleaseIT {
 
     @TestFactory
     List<DynamicTest> scenarios() throws IOException {
-        String rollBack = Files.readAllLines(Path.of("../../src-docs/redis/memory.md")).stream()
+        String rollBack = Files.readAllLines(Path.of("../../src-docs/internals/marks.md")).stream()
                 .filter(line -> line.startsWith("redis-cli EVAL"))
                 .findFirst()
                 .orElseThrow()

@@ -41,7 +41,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  */
 final class StopTwins {
 
-    private static final Path PAGE = Path.of("../../src-docs/operate/shutdown.md");
+    private static final Path PAGE = Path.of("../../src-docs/internals/shutdown.md");
     private static final List<String> OUTCOMES = List.of("finished", "RedlockClosedException", "LeaseLostException");
 
     private final Twins<StopCase> twins = new Twins<StopCase>()

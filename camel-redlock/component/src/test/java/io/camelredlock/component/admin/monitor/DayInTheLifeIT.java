@@ -38,8 +38,8 @@ final class DayInTheLifeIT {
     private static final String GAIN = "INFO This member is now the leader of 'orders' (fencing token *)*";
     private static final String START = "INFO This member leads 'orders', and has started the consumer of *";
     private static final String STOP = "INFO This member no longer leads 'orders', and has stopped consuming *";
-    private static final String OUTAGE = "WARN Node 127.0.0.1:* gives no vote: *";
-    private static final String RECOVERY = "INFO Node 127.0.0.1:* votes again";
+    private static final String OUTAGE = "WARN Node 127.0.0.1:* cannot grant locks: *";
+    private static final String RECOVERY = "INFO Node 127.0.0.1:* can grant locks again";
     private static final String ADMISSION = "INFO Node 127.0.0.1:*: the roll call has ended after * ms*";
 
     private final List<String> log = new CopyOnWriteArrayList<>();

@@ -67,7 +67,7 @@ final class ItemLeavingQueueIT extends LeavingLeader {
                     .to(target);
             r.from(source).routeId("queue").process(journal.step("saves"));
         });
-        // See src-docs/reference/versions.md#differences-between-camel-releases.
+        // See src-docs/internals/corner-cases.md#releases-of-camel.
         await("the queue").until(() -> source.equals(QUEUE) || a.consumes("queue"));
         hasItem.set(true);
         return taken.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);

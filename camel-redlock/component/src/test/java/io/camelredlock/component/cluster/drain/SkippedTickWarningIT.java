@@ -37,7 +37,7 @@ final class SkippedTickWarningIT extends LeavingLeader {
 
     /**
      * The last three routes are controls: their ticks are not due, or follow no calendar. {@code cron:} is missing
-     * because of a fault of Camel 4.18.0; see src-docs/reference/versions.md#differences-between-camel-releases.
+     * because of a fault of Camel 4.18.0; see src-docs/internals/corner-cases.md#releases-of-camel.
      */
     private static final Map<String, String> SOURCES = Map.of(
             "quartz",

@@ -83,7 +83,7 @@ final class StopOfListenersIT extends TwoMembers {
                 a.context, routes -> routes.from("direct:work").routeId("work").log("work"));
         a.start();
         // The stop can miss an endpoint that Camel is just registering.
-        // See src-docs/reference/known-issues.md#a-send-delays-a-stop.
+        // See src-docs/internals/known-faults.md#a-send-delays-a-stop.
         Endpoint work = a.context.getEndpoint("direct:work?timeout=3600000");
         onLoss("orders", () -> {
             switch (call) {

@@ -60,7 +60,7 @@ class ConnectionPoolIT {
             List.of("1", "2")
                     .forEach(order -> member.context.createProducerTemplate().sendBody(queue + order, order));
             await().until(() ->
-                    journal.count("asks") == 2 && log.lines().toString().contains("Holding back"));
+                    journal.count("asks") == 2 && log.lines().toString().contains("Exchanges wait until Redis"));
 
             assertThat(pool.getActiveConnections()).isEqualTo(kept);
             assertThat(log.lines())

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Runs the last step of src-docs/redis/outages.md#kafka-batches in {@link Company}. The first attempt at a batch fails.
+ * Runs the last step of src-docs/reference/sources.md#kafka-batches in {@link Company}. The first attempt at a batch
+ * fails.
  */
 @Tag("slow")
 @Tag("lengthy")

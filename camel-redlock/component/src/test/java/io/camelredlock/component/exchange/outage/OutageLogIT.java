@@ -65,19 +65,19 @@ class OutageLogIT {
             IntStream.range(0, 3)
                     .forEach(id ->
                             member.context.createProducerTemplate().sendBodyAndHeader("jms:orders", "", "orderId", id));
-            await().until(() -> !lines("Holding back exchanges").isEmpty());
+            await().until(() -> !lines("Exchanges wait until Redis").isEmpty());
             nodes.stream().skip(1).forEach(RedisNode::thaw);
 
             await().untilAsserted(() -> assertThat(changed).containsExactly(0, 1, 2));
-            await().until(() -> !lines("No longer holding back").isEmpty());
+            await().until(() -> !lines("The waiting exchanges go on").isEmpty());
         } finally {
             setLevelOfRoom(Level.WARN);
         }
-        assertThat(lines("No longer holding back exchanges, after"))
+        assertThat(lines("The waiting exchanges go on, after"))
                 .singleElement()
                 .asString()
                 .contains("INFO");
-        assertThat(lines("Holding back exchanges")).hasSize(1);
+        assertThat(lines("Exchanges wait until Redis")).hasSize(1);
         assertThat(lines("SourceRoutes")).isEmpty();
     }
 

@@ -85,7 +85,7 @@ final class Sources implements AutoCloseable {
     }
 
     static void enqueue(CamelContext member, String queue, int item) {
-        // This creates the queue. See src-docs/reference/versions.md#differences-between-camel-releases.
+        // This creates the queue. See src-docs/internals/corner-cases.md#releases-of-camel.
         member.getEndpoint("seda:" + queue, SedaEndpoint.class).getQueue();
         member.getRegistry().findSingleByType(ProducerTemplate.class).sendBody("seda:" + queue, item);
     }

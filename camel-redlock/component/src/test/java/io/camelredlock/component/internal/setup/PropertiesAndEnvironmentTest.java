@@ -380,7 +380,7 @@ final class PropertiesAndEnvironmentTest {
     void aWrongValueStopsTheApplicationWithTheRule() {
         assertThatThrownBy(() -> started(Map.of(
                         "camel.cluster.redlock.nodes", dead(1, 1), "camel.cluster.redlock.password", "very-secret")))
-                .hasStackTraceContaining("each server votes once")
+                .hasStackTraceContaining("each server counts only once")
                 .satisfies(refusal -> assertThat(refusal.toString()).doesNotContain("very-secret"));
     }
 

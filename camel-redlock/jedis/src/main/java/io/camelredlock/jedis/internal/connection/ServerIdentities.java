@@ -49,6 +49,6 @@ public final class ServerIdentities {
         return first == index || runIds.get(index).isEmpty()
                 ? Optional.empty()
                 : Optional.of(Answer.ineligible("it is the same server as node " + names.get(first)
-                        + ", which is listed first; each server votes once"));
+                        + ", which is listed first; each server counts only once"));
     }
 }

@@ -52,7 +52,7 @@ final class NodeHealth {
         return Optional.ofNullable(refusal);
     }
 
-    /** Logs why the node gives no vote. */
+    /** Logs why the node cannot grant locks. */
     void logFailure(String cause) {
         log.failing(cause, now());
     }

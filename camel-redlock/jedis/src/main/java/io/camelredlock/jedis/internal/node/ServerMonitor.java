@@ -151,7 +151,7 @@ final class ServerMonitor {
             batchSize.answered(1, seen.clock().tookNanos()); // One command takes hardly longer than the round trip.
         }
         if (!seen.neverClean().isEmpty() && parts.health().admitLine(seen.neverClean())) {
-            parts.health().requestTrial("it votes, but every new holder has to wait: " + seen.neverClean());
+            parts.health().requestTrial("it grants locks, but every new holder has to wait: " + seen.neverClean());
         }
         return found;
     }

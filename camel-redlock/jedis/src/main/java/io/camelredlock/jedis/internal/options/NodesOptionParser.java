@@ -303,7 +303,7 @@ public final class NodesOptionParser {
         Set<Object> seen = new HashSet<>();
         for (Object voter : voters) {
             if (!seen.add(voter)) {
-                throw refused("contains " + voter + " twice; each server votes once");
+                throw refused("contains " + voter + " twice; each server counts only once");
             }
         }
     }

@@ -11,7 +11,7 @@ class ProblemLogTest {
 
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
-    private final ProblemLog log = new ProblemLog("Node a:1", "gives no vote", "votes again");
+    private final ProblemLog log = new ProblemLog("Node a:1", "cannot grant locks", "can grant locks again");
 
     @Test
     void logsALastingProblemOnceAndAgainWhenItReturns() {
@@ -22,7 +22,7 @@ class ProblemLogTest {
             log.failing("loading", 4 * MINUTE);
 
             assertThat(captured.lines())
-                    .filteredOn(line -> line.endsWith("Node a:1 gives no vote: loading"))
+                    .filteredOn(line -> line.endsWith("Node a:1 cannot grant locks: loading"))
                     .hasSize(2);
         }
     }
@@ -40,10 +40,10 @@ class ProblemLogTest {
                     .filteredOn(line -> line.contains("Node a:1"))
                     .map(line -> line.replaceFirst(".*Node a:1 ", ""))
                     .containsExactly(
-                            "gives no vote: connection refused",
-                            "votes again",
-                            "gives no vote: connection refused",
-                            "votes again");
+                            "cannot grant locks: connection refused",
+                            "can grant locks again",
+                            "cannot grant locks: connection refused",
+                            "can grant locks again");
         }
     }
 
@@ -57,7 +57,7 @@ class ProblemLogTest {
 
             assertThat(captured.lines())
                     .filteredOn(line -> line.contains("Node a:1"))
-                    .map(line -> line.replaceFirst(".*no vote: ", ""))
+                    .map(line -> line.replaceFirst(".*cannot grant locks: ", ""))
                     .containsExactly("the connection broke: Connection reset", "authentication failed");
         }
     }

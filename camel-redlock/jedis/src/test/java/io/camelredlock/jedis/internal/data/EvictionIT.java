@@ -130,7 +130,7 @@ final class EvictionIT {
             Redlock engine = engines.connected(nodes, TTL);
             Callable<String> remark = () -> engine.nodes().get(0).remark();
             evictAll();
-            assertThat(Engines.await().until(remark, text -> text.contains("locks that need its vote wait")))
+            assertThat(Engines.await().until(remark, text -> text.contains("locks that need this node wait")))
                     .doesNotContain("ticks");
 
             engine.marks("orders", Duration.ofHours(1)).write("1", 0);

@@ -138,7 +138,7 @@ final class CanGrantIT extends SingleNodeFixture {
         assertThat(redlock.hasQuorum()).isTrue();
         // A node that has reconnected votes a moment before it logs that.
         Engines.await()
-                .untilAsserted(() -> assertThat(about(log, line -> line.contains("votes again")))
+                .untilAsserted(() -> assertThat(about(log, line -> line.contains("can grant locks again")))
                         .hasSize(1));
         assertThat(redis.keys("redlock*:" + NodeHealth.TRIAL_LOCK))
                 .as("left over")

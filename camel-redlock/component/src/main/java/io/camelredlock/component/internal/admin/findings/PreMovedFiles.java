@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.apache.camel.Endpoint;
 
 /**
- * Finds a consumer or a polling step with {@code preMove}. After one of our failures the file moves back, but after a
+ * Finds a consumer or a polling step with {@code preMove}. After a lock failure the file moves back, but after a
  * crash nobody is left to move it, and the member that takes over does not find it.
  */
 final class PreMovedFiles {

@@ -150,8 +150,8 @@ final class MicrometerMeters extends Meters {
         gauge("waiters", "Running acquisitions, including those of followers", tags, redlock::waiters);
         gauge("lock.oldest.seconds", "Age of the oldest lock held or claimed now", tags, () -> oldestSeconds(redlock));
         gauge("nodes", "Configured nodes", tags, () -> states.get().size());
-        gauge("nodes.voting", "Nodes that vote now", tags, () -> Collections.frequency(states.get(), "ok"));
-        gauge("quorum", "1 if enough nodes vote now", tags, () -> redlock.hasQuorum() ? 1 : 0);
+        gauge("nodes.voting", "Nodes that can grant locks now", tags, () -> Collections.frequency(states.get(), "ok"));
+        gauge("quorum", "1 if enough nodes can grant locks now", tags, () -> redlock.hasQuorum() ? 1 : 0);
         for (TakeoverCause cause : TakeoverCause.values()) {
             Tags ofCause = tags.and("cause", word(cause));
             gauge("takeover.remaining.seconds", REMAINING, ofCause, () -> remainingSeconds(redlock, cause));

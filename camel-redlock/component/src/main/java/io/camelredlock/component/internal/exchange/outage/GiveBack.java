@@ -22,7 +22,7 @@ import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Returns an item to its source after one of {@link OurFailures}, which Camel's handlers would take for bad input. An
+ * Returns an item to its source after one of {@link LockFailures}, which Camel's handlers would take for bad input. An
  * <i>item</i> is what a consumer has taken, such as a file or a message, and a <i>part</i> is a copy that the item's
  * exchange waits for. Each step has one instance. Thread-safe.
  *
@@ -180,7 +180,7 @@ public final class GiveBack {
             share.noteForGood(handled);
         }
         Exception ofRecipient = hasRecipients ? share.failureOfRecipient : null;
-        if (ofRecipient != null && OurFailures.in(exchange.getException()) == null) {
+        if (ofRecipient != null && LockFailures.in(exchange.getException()) == null) {
             share.note(ofRecipient);
         }
         Exception hidden = mayRefuse && !exchange.isFailed() ? share.failure() : null;
@@ -192,7 +192,7 @@ public final class GiveBack {
         }
     }
 
-    /** Returns our failure, if a catch-all that must not keep the item has handled the exchange for it. */
+    /** Returns the lock failure, if a catch-all that must not keep the item has handled the exchange for it. */
     static @Nullable Exception takenByCatchAll(Exchange exchange, ItemShare share, SourceRoute source) {
         boolean isHandled = Boolean.TRUE.equals(exchange.getExchangeExtension().getErrorHandlerHandled());
         Exception caught = isHandled ? caughtIn(exchange) : null;
@@ -214,7 +214,7 @@ public final class GiveBack {
 
     /** Decides who gets the failure. Another exception does not free an item that is noted already. */
     private void afterFailure(Exchange exchange, ItemShare share, SourceRoute source) {
-        Exception thrown = OurFailures.in(exchange.getException());
+        Exception thrown = LockFailures.in(exchange.getException());
         Exception ours = thrown != null ? thrown : share.failure();
         if (ours == null) {
             return;
@@ -235,7 +235,7 @@ public final class GiveBack {
         }
     }
 
-    /** A handler that meets our failure itself has stored nothing, and a dead letter channel would hide that. */
+    /** A handler that meets a lock failure itself has stored nothing, and a dead letter channel would hide that. */
     private NextHandler nextHandler(Exchange failed, ItemShare share, SourceRoute source) {
         NextHandler next = NextHandler.of(step, failed);
         if (share.mayBeStored() && ErrorHandlerDetection.isAwaitedByErrorHandler(failed)) {
@@ -269,6 +269,6 @@ public final class GiveBack {
     }
 
     private static @Nullable Exception caughtIn(Exchange exchange) {
-        return OurFailures.in(exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class));
+        return LockFailures.in(exchange.getProperty(ExchangePropertyKey.EXCEPTION_CAUGHT, Throwable.class));
     }
 }

@@ -49,7 +49,7 @@ record ItemAdvice(Supplier<@Nullable SourceRoute> sources, Map<String, Set<Strin
                 item.getExchangeId(),
                 noted.getMessage());
         ErrorHandlerDetection.forgetHandled(item);
-        if (OurFailures.in(item.getException()) == null) { // the source would park the item for another exception
+        if (LockFailures.in(item.getException()) == null) { // the source would park the item for another exception
             Optional.ofNullable(item.getException()).ifPresent(noted::addSuppressed);
             item.setException(noted);
         }

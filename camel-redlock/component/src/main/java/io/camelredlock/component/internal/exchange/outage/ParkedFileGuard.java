@@ -22,7 +22,7 @@ import org.apache.camel.component.file.strategy.GenericFileProcessStrategySuppor
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves a file whose exchange was {@linkplain OurFailures#cutShort cut short} where the next poll finds it. It skips
+ * Leaves a file whose exchange was {@linkplain LockFailures#cutShort cut short} where the next poll finds it. It skips
  * {@code moveFailed}, keeps the done file, and undoes {@code preMove}, in local and remote folders. For any other
  * outcome it is Camel's completion of the file, whose place it takes. So it also follows the file into a queue.
  */
@@ -117,7 +117,7 @@ final class ParkedFileGuard<T> extends GenericFileOnCompletion<T> {
 
     /** If no later poll may find the file, {@code moveFailed} is its only handler. */
     private boolean goesBack(Exchange exchange) {
-        return OurFailures.cutShort(exchange)
+        return LockFailures.cutShort(exchange)
                 && (folder.getMoveFailed() == null
                         || !ConsumerTable.profileOf(folder).has(Trait.IN_DOUBT));
     }

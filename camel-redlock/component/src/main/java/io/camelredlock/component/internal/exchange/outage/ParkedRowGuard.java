@@ -10,7 +10,7 @@ import org.apache.camel.spi.CamelInternalProcessorAdvice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps {@code onConsumeFailed} from marking a row whose exchange was {@linkplain OurFailures#cutShort cut short}, so
+ * Keeps {@code onConsumeFailed} from marking a row whose exchange was {@linkplain LockFailures#cutShort cut short}, so
  * that the next poll finds it. The consumer runs one exchange at a time, and reads its statement after each.
  *
  * <p>The guard takes the statement away before each exchange, and returns it for any other row. Taking it away
@@ -41,7 +41,7 @@ record ParkedRowGuard(Supplier<@Nullable SourceRoute> sources)
 
     @Override
     public void after(Exchange row, @Nullable SqlConsumer poller) {
-        if (poller != null && !OurFailures.cutShort(row)) {
+        if (poller != null && !LockFailures.cutShort(row)) {
             poller.setOnConsumeFailed(poller.getEndpoint().getOnConsumeFailed());
         }
     }

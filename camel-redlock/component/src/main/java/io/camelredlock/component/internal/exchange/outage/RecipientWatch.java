@@ -8,7 +8,7 @@ import org.apache.camel.processor.RecipientList;
 import org.apache.camel.support.SynchronizationAdapter;
 
 /**
- * Tells {@link GiveBack} that one recipient of a recipientList has met one of {@link OurFailures}. A bean among the
+ * Tells {@link GiveBack} that one recipient of a recipientList has met one of {@link LockFailures}. A bean among the
  * recipients has no step of its own, so a strategy or a dead letter channel could hide its failure from all steps.
  */
 public final class RecipientWatch extends SynchronizationAdapter {
@@ -39,7 +39,7 @@ public final class RecipientWatch extends SynchronizationAdapter {
 
     @Override
     public void onDone(Exchange part) {
-        Exception thrown = OurFailures.in(part.getException());
+        Exception thrown = LockFailures.in(part.getException());
         Exception ours =
                 thrown != null ? thrown : GiveBack.takenByCatchAll(part, whole.of(part.getExchangeId()), source);
         if (ours != null) {

@@ -146,7 +146,7 @@ record RouteOutageRisks(
         boolean losesPolled = ofItem == Redelivery.CERTAIN && TAKES_FOR_GOOD.findsFrom(root);
         Redelivery redelivery = losesPolled ? Redelivery.POSSIBLE : ofItem;
         boolean isCertain = redelivery == Redelivery.CERTAIN;
-        // An item in doubt fails at a stop too, because a forced stop would not run its handlers.
+        // The item of an uncertain source fails at a stop too, because a forced stop would not run its handlers.
         boolean failsAtStop = ofItem == Redelivery.CERTAIN || (ofItem.isExpected() && source.has(Trait.IN_DOUBT));
         boolean isHarmedByTimeout = source.forgets() || ConsumerTable.isQueueOrTopic(route.getEndpoint());
         boolean hasLeases = isLed || outline.takesLeases();

@@ -40,7 +40,7 @@ final class SourceRoute {
         this.terms = new ExchangeTerms(route, outlook);
     }
 
-    /** Whether one of our failures can reach the items of the route. Any other route is spared all cost. */
+    /** Whether a lock failure can reach the items of the route. Any other route is spared all cost. */
     boolean isWatched() {
         return outlook.mayMeetLeases() || hasJavaLocks.getAsBoolean();
     }

@@ -90,7 +90,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
     }
 
     /**
-     * Reports that the application's own code has got an engine. From now on, any step may meet one of our failures.
+     * Reports that the application's own code has got an engine. From now on, any step may meet a lock failure.
      */
     public void expectJavaLocks() {
         hasJavaLocks = true;

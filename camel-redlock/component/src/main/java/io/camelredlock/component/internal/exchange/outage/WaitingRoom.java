@@ -514,10 +514,10 @@ final class WaitingRoom {
             if (holds && !announced && now - freeAt >= NOTABLE_NANOS) {
                 announced = true;
                 notable = true;
-                LOG.warn("Holding back exchanges until Redis grants locks again. {}", cause.reason());
+                LOG.warn("Exchanges wait until Redis grants locks again. {}", cause.reason());
             } else if (!holds && announced) {
                 announced = false;
-                LOG.info("No longer holding back exchanges, after {} ms", TimeUnit.NANOSECONDS.toMillis(now - freeAt));
+                LOG.info("The waiting exchanges go on, after {} ms", TimeUnit.NANOSECONDS.toMillis(now - freeAt));
             }
             heldAt = holds ? now : heldAt;
             freeAt = holds ? freeAt : now;

@@ -13,7 +13,7 @@ import io.camelredlock.component.internal.exchange.hold.ReentryTurns;
 import io.camelredlock.component.internal.exchange.hold.Use;
 import io.camelredlock.component.internal.exchange.outage.HoldBack.Patience;
 import io.camelredlock.component.internal.exchange.outage.KeptLockWatch;
-import io.camelredlock.component.internal.exchange.outage.OurFailures;
+import io.camelredlock.component.internal.exchange.outage.LockFailures;
 import io.camelredlock.component.internal.exchange.outage.RepeatableAcquisition;
 import io.camelredlock.component.internal.exchange.transaction.CurrentTransaction;
 import io.camelredlock.component.internal.exchange.work.ExchangeHolds;
@@ -241,7 +241,7 @@ record AcquireOperation(ComponentLocks locks, LockSettings settings, CallersThre
             } catch (LockNotAcquiredException busy) {
                 boolean wouldRecur = thread.blocksHolder() || locks.isOfOwnUnit(call.resources(), resumed);
                 if (hasDefaultTimeout && !wouldRecur) { // Each delivery would run into the same deadlock.
-                    OurFailures.markDefaultTimeout(busy);
+                    LockFailures.markDefaultTimeout(busy);
                 }
                 throw busy;
             }

@@ -9,7 +9,7 @@ import io.camelredlock.component.internal.exchange.completion.WorkEnd;
 import io.camelredlock.component.internal.exchange.completion.WorkOutcome;
 import io.camelredlock.component.internal.exchange.hold.Hold;
 import io.camelredlock.component.internal.exchange.hold.LockPurpose;
-import io.camelredlock.component.internal.exchange.outage.OurFailures;
+import io.camelredlock.component.internal.exchange.outage.LockFailures;
 import io.camelredlock.component.internal.exchange.work.OpenWork;
 import io.camelredlock.component.internal.lock.common.ComponentLocks;
 import io.camelredlock.component.internal.lock.common.ExchangeResumer;
@@ -207,7 +207,7 @@ public final class TickStep implements EndpointStep {
     private static boolean mayBeOfOutage(Hold tick, @Nullable Throwable failure) {
         return tick.watch().isInDoubt()
                 || tick.hasLostLease()
-                || (tick.watch().hasMetOutage() && OurFailures.include(failure));
+                || (tick.watch().hasMetOutage() && LockFailures.include(failure));
     }
 
     /**

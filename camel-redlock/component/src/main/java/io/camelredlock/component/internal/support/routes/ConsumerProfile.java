@@ -52,7 +52,7 @@ public record ConsumerProfile(
         IN_MEMORY,
         /**
          * A failed item comes again only on a new connection, and holds up others until then. So a handler must be able
-         * to end our failure, as for an item that is forgotten.
+         * to end a lock failure, as for an item that is forgotten.
          */
         AWAITS_NEW_CONNECTION,
         /** If the consumer's thread is freed, the consumer receives an unfinished item a second time. */

@@ -180,7 +180,7 @@ public final class ConsumerTable {
                         .getOrElseProperty(source, name, null, false);
     }
 
-    /** Asks about the consumer that created the exchange. It is quick, and so leaves each SQL query in doubt. */
+    /** Asks about the consumer that created the exchange. It is quick, and so leaves each SQL query uncertain. */
     public static boolean has(Exchange exchange, Trait trait) {
         Endpoint from = exchange.getFromEndpoint();
         return from != null && profileOf(from, EndpointInspector::option).has(trait);
@@ -270,7 +270,7 @@ public final class ConsumerTable {
                         + ". A request that joins this transaction gets no reply, so send it through another connection factory"
                 : "Set " + TRANSACTED
                         + ", and give the broker a dead letter queue. If the route waits for a JMS reply, which a transaction"
-                        + " would hold up, set acknowledgementModeName=CLIENT_ACKNOWLEDGE instead, and read its limits on the manual's page Findings";
+                        + " would hold up, set acknowledgementModeName=CLIENT_ACKNOWLEDGE instead, whose limits the manual links under Sources";
         broker(row, acknowledgesLate, row.is("subscriptionDurable", true), cure + ERROR_QUEUE);
     }
 

@@ -16,7 +16,10 @@ final class DatabaseRows {
 
     private DatabaseRows() {}
 
-    /** If in doubt, {@code onConsumeFailed} runs after our failure too, because it may be what brings the row back. */
+    /**
+     * For an uncertain source, {@code onConsumeFailed} runs after a lock failure too, because it may be what brings the
+     * row back.
+     */
     static void sql(ConsumerRow row) {
         boolean goesOn = !row.is("transacted", true);
         Object query = row.get("query");

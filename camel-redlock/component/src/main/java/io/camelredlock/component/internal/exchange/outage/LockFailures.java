@@ -24,21 +24,21 @@ import org.jspecify.annotations.Nullable;
  * still busy at the default timeout. A timeout that the user has chosen, {@code maxHold}, the ttl of a lease that
  * nobody extends and a refused hand-over are not among them, because they would recur at each delivery.
  */
-public final class OurFailures {
+public final class LockFailures {
 
-    private OurFailures() {}
+    private LockFailures() {}
 
     /** Marks the failure of a wait whose length the user has not chosen. */
     public static void markDefaultTimeout(LockNotAcquiredException busy) {
         busy.addSuppressed(new DefaultTimeout());
     }
 
-    /** Whether the exception is one of our failures, or has one among its causes. */
+    /** Whether the exception is a lock failure, or has one among its causes. */
     public static boolean include(@Nullable Throwable failure) {
         return in(failure) != null;
     }
 
-    /** Returns our failure, if the exception is one or has one among its causes. */
+    /** Returns the lock failure, if the exception is one or has one among its causes. */
     static @Nullable Exception in(@Nullable Throwable failure) {
         if (failure == null) {
             return null;
@@ -70,7 +70,9 @@ public final class OurFailures {
         };
     }
 
-    /** Whether our failure or the stop of its route has ended the exchange. Its source must then not park the item. */
+    /**
+     * Whether a lock failure or the stop of its route has ended the exchange. Its source must then not park the item.
+     */
     static boolean cutShort(Exchange exchange) {
         if (in(exchange.getException()) != null) {
             return true;

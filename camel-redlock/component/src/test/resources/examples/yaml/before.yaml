@@ -1,0 +1,4 @@
+- from:
+    uri: "file:{{inbox}}?move=done"
+    steps:
+      - to: "bean:importer"
