@@ -14,6 +14,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -34,6 +35,7 @@ import org.apache.camel.spi.Metadata;
 @AnalyzeClasses(
         packages = {"io.camelredlock.core", "io.camelredlock.jedis", "io.camelredlock.component"},
         importOptions = HouseRules.PublishedClasses.class)
+@ArchTag("lint")
 final class ArchitectureTest {
 
     @ArchTest

@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import io.camelredlock.core.HouseRules;
 import java.security.SecureRandom;
@@ -27,6 +28,7 @@ import java.util.regex.Pattern;
 @AnalyzeClasses(
         packages = {"io.camelredlock.core", "io.camelredlock.jedis", "io.camelredlock.component"},
         importOptions = HouseRules.PublishedClasses.class)
+@ArchTag("lint")
 final class NativeImageTest {
 
     private static final Pattern OF_THE_MACHINE = Pattern.compile(String.join(

@@ -7,9 +7,11 @@ import io.camelredlock.component.internal.support.routes.FindingId;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the page of findings and the code in step. */
+@Tag("lint")
 final class FindingsPageTest {
 
     private static final List<String> IDS =

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The table in src-docs/internals/hooks.md has exactly the private fields and stacks that the library reads. */
+@Tag("lint")
 final class HooksTest {
     private static final String TABLE =
             ManualPage.of("src-docs/internals/hooks.md").text();

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The options, defaults, headers and ids of findings in the previous release's manual still exist, unless the changelog
  * names them. Today's pages change together with the code, so no other test would notice a new name.
  */
+@Tag("lint")
 final class PreviousManualTest {
 
     private static final Pattern TABLE = Pattern.compile(

@@ -5,12 +5,14 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.List;
 
 @AnalyzeClasses(packages = "io.camelredlock.core", importOptions = HouseRules.PublishedClasses.class)
+@ArchTag("lint")
 final class ArchitectureTest {
 
     private static final String ROOT = "io.camelredlock.core";

@@ -24,10 +24,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An engine closes, and another member asks for its leases at once. */
+@Tag("thorough")
 final class CloseBesideWorkIT {
 
     @RegisterExtension

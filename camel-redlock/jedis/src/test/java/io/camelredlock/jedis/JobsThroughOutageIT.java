@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The run of a nightly job meets an outage of Redis, or its member dies. Only the ttl is shortened. */
+@Tag("thorough")
 final class JobsThroughOutageIT {
 
     private static final Duration TTL = Duration.ofSeconds(2);
@@ -225,7 +226,6 @@ final class JobsThroughOutageIT {
     }
 
     @Test
-    @Tag("thorough")
     void withoutRepeatsAWaitingMemberFailsTheTickOfADeadOne() {
         Member first = new Member("first").withoutRepeats().work(run -> {});
         Member second = new Member("second").withoutRepeats().standBy();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Applications with a key prefix of their own, on the test kit's nodes and beside each other. */
+@Tag("thorough")
 final class OwnKeyPrefixIT {
 
     @RegisterExtension
@@ -90,7 +91,6 @@ final class OwnKeyPrefixIT {
     }
 
     @Test
-    @Tag("thorough")
     void aLostMarkerStillMakesTheNextHolderWait(RedisNodes nodes) throws Exception {
         JedisOptionsBuilder shop = on(nodes.addresses()).keyPrefix("shop:");
         assertLocks(shop);
@@ -100,7 +100,6 @@ final class OwnKeyPrefixIT {
     }
 
     @Test
-    @Tag("thorough")
     void unknownNodesStillMakeTheFirstHolderWait() {
         RedisNodes.Builder unknown =
                 RedisNodes.builder().backend(RedisBackend.EMBEDDED).nodes(1).unknown();

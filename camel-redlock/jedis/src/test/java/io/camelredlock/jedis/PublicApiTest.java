@@ -2,8 +2,10 @@
 package io.camelredlock.jedis;
 
 import io.camelredlock.core.PublicApi;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("lint")
 final class PublicApiTest {
 
     @Test

@@ -12,9 +12,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.camelredlock.core.HouseRules;
 import io.camelredlock.core.RedlockOptions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** It uses plain tests, because this module also runs on JUnit 6, for which ArchUnit's engine was not made. */
+@Tag("lint")
 final class StarterArchitectureTest {
 
     private static final String ROOT = "io.camelredlock.springboot";

@@ -7,9 +7,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.camelredlock.core.HouseRules;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.internal.round.NodeGroup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shows that the architecture rule for recipes can fail. */
+@Tag("lint")
 class RecipeRuleTest {
 
     record OnThePublicApi(Redlock redlock) {}

@@ -17,10 +17,12 @@ import io.camelredlock.testkit.RedisNodesExtension;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Verifying and force-releasing a lease while some nodes are down. */
+@Tag("thorough")
 final class VerifyAndForceIT {
 
     private static final Duration TTL = Duration.ofSeconds(3);

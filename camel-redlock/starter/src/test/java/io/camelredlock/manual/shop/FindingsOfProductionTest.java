@@ -4,6 +4,7 @@ package io.camelredlock.manual.shop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.RedlockClusterService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
@@ -16,6 +17,7 @@ import org.springframework.test.context.TestPropertySource;
             "SENTINEL_PASSWORD=any",
             "inbox=target/inbox"
         })
+@Tag("thorough")
 final class FindingsOfProductionTest extends FindingsTest {
 
     @Test

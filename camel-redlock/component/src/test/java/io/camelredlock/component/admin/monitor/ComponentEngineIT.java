@@ -28,10 +28,12 @@ import org.apache.camel.support.PluginHelper;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Health check, MBean and console of a component with its own engine. */
+@Tag("thorough")
 final class ComponentEngineIT {
 
     @RegisterExtension

@@ -32,10 +32,12 @@ import org.apache.camel.util.json.JsonObject;
 import org.apache.camel.util.json.Jsoner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An operator sees and frees the locks of a component with its own Redis, through JMX and the dev console. */
+@Tag("thorough")
 final class ManagedLocksIT {
 
     /** The MBean as a JMX client sees it. */

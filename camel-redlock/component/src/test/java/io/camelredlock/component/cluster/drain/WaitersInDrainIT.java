@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader that resigns ends the waits of its routes before its drain times out. */
+@Tag("thorough")
 final class WaitersInDrainIT extends TwoMembers {
 
     /** One after the other, the waits would take 80 s. */

@@ -22,9 +22,11 @@ import org.apache.camel.Exchange;
 import org.apache.camel.builder.RouteBuilder;
 import org.apache.camel.impl.engine.PooledExchangeFactory;
 import org.apache.camel.support.LoggingExceptionHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The events of {@code from("redlock:namespace")}. */
+@Tag("thorough")
 final class NamespaceEventsIT extends TwoMembers {
 
     private void consume(String uri) throws Exception {

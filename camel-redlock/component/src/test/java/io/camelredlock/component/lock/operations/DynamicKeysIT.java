@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keys that a route computes for each exchange. */
+@Tag("thorough")
 final class DynamicKeysIT extends OneLockContext {
 
     @BeforeEach
@@ -50,7 +51,6 @@ final class DynamicKeysIT extends OneLockContext {
         });
     }
 
-    @Tag("thorough")
     @ParameterizedTest
     @ValueSource(
             strings = {

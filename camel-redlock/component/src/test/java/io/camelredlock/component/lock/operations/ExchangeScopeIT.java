@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The ownership of a lock when Camel copies or forwards an exchange. */
+@Tag("thorough")
 final class ExchangeScopeIT extends OneLockContext {
 
     private static final String ACQUIRE = "redlock:orders?operation=tryAcquire";
@@ -143,7 +144,6 @@ final class ExchangeScopeIT extends OneLockContext {
         return locks.send("direct:start", Map.of("next", "next", "slip", "direct:next"));
     }
 
-    @Tag("thorough")
     @ParameterizedTest(name = "{0}")
     @MethodSource({"steps", "failures", "sharesAndMoves"})
     void theLockGoesWithTheExchange(String name, Consumer<RouteBuilder> route) throws Exception {

@@ -8,6 +8,7 @@ import io.camelredlock.component.fixture.OneLockContext;
 import io.camelredlock.component.internal.support.options.CapturedLog;
 import io.camelredlock.core.Lease;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A route says once that a lock step has freed its thread, unless the user has asked for that. */
 @Isolated("reads the log")
+@Tag("thorough")
 final class FreedThreadLogIT extends OneLockContext {
 
     @RegisterExtension

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.fixture.OneLockContext;
 import org.apache.camel.Exchange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A name comes from a message, so no error may let it begin a line of the log. */
+@Tag("thorough")
 final class LineBreakInNameIT extends OneLockContext {
 
     private static final String LOCK = "redlock:orders?lockName=${body}";

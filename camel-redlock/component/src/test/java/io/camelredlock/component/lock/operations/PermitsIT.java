@@ -32,10 +32,12 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** {@link Permits} in plain Java: two engines with default options on one Redis. */
+@Tag("thorough")
 final class PermitsIT {
 
     @RegisterExtension

@@ -31,6 +31,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Which member runs a tick, and how the tick ends on the others, while Redis is well. */
+@Tag("thorough")
 final class TickStepIT extends TwoTickingContexts {
 
     @RegisterExtension
@@ -75,7 +76,6 @@ final class TickStepIT extends TwoTickingContexts {
     }
 
     @Test
-    @Tag("thorough")
     void aTransactionThatStandsByKeepsTheLocksThatItKeeps() throws Exception {
         startBoth(r -> {
             r.from("direct:lock").to("redlock:" + name + "-row?timeout=3s");
@@ -95,7 +95,6 @@ final class TickStepIT extends TwoTickingContexts {
     }
 
     @Test
-    @Tag("thorough")
     void aTransactionKeepsItsTickWhileItWaitsForAnotherAndFailsWithBothNames() throws Exception {
         second.component().getConfiguration().setTimeout(1_000L);
         startBoth(r -> {

@@ -25,11 +25,13 @@ import org.apache.camel.support.PropertyBindingSupport;
 import org.apache.camel.util.json.JsonObject;
 import org.apache.camel.util.json.Jsoner;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Durations, and other options that are easily mistyped, wherever Camel takes them. */
+@Tag("thorough")
 final class DurationOptionsTest {
 
     private static final Path GENERATED = Path.of("src/generated/resources/META-INF");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Members that differ in their ttl, and set no {@code maxTtl}, share the nodes (S-N5). */
+@Tag("thorough")
 final class MixedTtlIT {
 
     private static final String CONFIG = "redlock-node:config";
@@ -37,7 +38,6 @@ final class MixedTtlIT {
 
     @Test
     @Tag("servers")
-    @Tag("thorough")
     void aRollingChangeOfTheTtlHandsOverAsUsual() {
         Redlock old = member(10);
         LeaderElection leader = compete(old);
