@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every acquisition ends in time and blocks no later caller. */
+@Tag("thorough")
 class AcquisitionEndTest {
 
     private static final Duration SECOND = Duration.ofSeconds(1);

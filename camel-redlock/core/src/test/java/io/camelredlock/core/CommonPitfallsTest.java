@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Common faults of lock libraries that involve several classes. */
+@Tag("thorough")
 class CommonPitfallsTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);

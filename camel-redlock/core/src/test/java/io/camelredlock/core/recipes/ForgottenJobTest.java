@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The only Redis of a job that fires every minute is away, and returns without its data. In virtual time. */
+@Tag("thorough")
 final class ForgottenJobTest {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator on one member sees and frees the locks of another, on three real nodes. */
+@Tag("thorough")
 class AdminIT {
 
     @RegisterExtension

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A lease that goes from one process to another over real nodes (S-O). */
+@Tag("thorough")
 final class HandoverIT {
 
     private static final Duration TTL = Duration.ofSeconds(3);

@@ -14,6 +14,7 @@ import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * every event.
  */
 @ExtendWith(MutedLog.class)
+@Tag("thorough")
 class AddressScheduleTest {
 
     /** The default of {@code addressLag}, a probe, the longest hold, and some attempts. */

@@ -15,6 +15,7 @@ import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.internal.topology.ShippedRoutes;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * s.
  */
 @ExtendWith(MutedLog.class)
+@Tag("thorough")
 class DeadMemberTest {
 
     /** The longest hold, the lag and the margin of a date. */

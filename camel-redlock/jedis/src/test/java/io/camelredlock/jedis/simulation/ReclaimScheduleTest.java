@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * and lines 4 s.
  */
 @ExtendWith(MutedLog.class)
+@Tag("thorough")
 class ReclaimScheduleTest {
 
     private static final Duration TTL = Duration.ofSeconds(1);

@@ -12,6 +12,7 @@ import io.camelredlock.core.model.ModelGroup.Kind;
 import io.camelredlock.core.simulation.MutedLog;
 import io.camelredlock.jedis.simulation.FailoverScene.Contender;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * (S-J6, S-J8, S-J9). The referee checks every event. Leases and lines last 4 s.
  */
 @ExtendWith(MutedLog.class)
+@Tag("thorough")
 class StaleAddressTest {
 
     /** The default of {@code addressLag}, a probe, the longest hold, and the margin of a date. */

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.camelredlock.component.fixture.Findings;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A removed route counts neither for its own findings, nor for those of the routes that stay. */
+@Tag("thorough")
 final class RemovedRoutesTest extends RoutesAtRest {
 
     @Test

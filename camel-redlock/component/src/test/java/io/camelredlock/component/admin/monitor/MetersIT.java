@@ -123,6 +123,7 @@ final class MetersIT {
     @Test
     void countsALossByReason(RedisNodes nodes) throws Exception {
         a.leading("orders");
+        await().until(() -> transitions() == 1); // A term that ends before its gain is recorded does not count.
         nodes.forEach(RedisNode::kill);
 
         await().until(() -> gauge("redlock.leader") == 0 && transitions() == 2);

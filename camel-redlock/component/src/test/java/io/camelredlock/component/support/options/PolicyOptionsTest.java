@@ -21,11 +21,13 @@ import org.apache.camel.support.PluginHelper;
 import org.apache.camel.support.ResourceHelper;
 import org.apache.camel.util.json.JsonObject;
 import org.apache.camel.util.json.Jsoner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every option of a policy is set to a value that is not its default, in each DSL, and read back. */
+@Tag("thorough")
 final class PolicyOptionsTest {
 
     private static final Path GENERATED =

@@ -13,11 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A lease survives when one of three nodes dies soon after the grant. */
+@Tag("thorough")
 class MinorityLossTest {
 
     private static final Duration TTL = Duration.ofSeconds(3);

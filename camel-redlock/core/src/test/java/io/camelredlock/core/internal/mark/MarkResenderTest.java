@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that extend leases but refuse marks, with default options and in virtual time. */
+@Tag("thorough")
 final class MarkResenderTest {
 
     private static final Duration MOMENT = Duration.ofSeconds(5);

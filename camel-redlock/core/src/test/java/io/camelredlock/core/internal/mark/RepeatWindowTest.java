@@ -20,11 +20,13 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Thousands of pieces of work end at once on a node that needs a millisecond for each mark, in virtual time. */
 @ExtendWith(MutedLog.class)
+@Tag("thorough")
 final class RepeatWindowTest {
 
     private static final int MARKS = 3_000;
