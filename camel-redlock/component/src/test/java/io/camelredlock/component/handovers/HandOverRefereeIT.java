@@ -73,6 +73,7 @@ final class HandOverRefereeIT {
     @Test
     void theManualListsExactlyTheAcceptedExceptions() throws IOException {
         List<String> rows = Files.readAllLines(Path.of("../../src-docs/internals/corner-cases.md")).stream()
+                .dropWhile(line -> !line.equals("## At an orderly change of leader"))
                 .filter(line -> line.startsWith("| "))
                 .skip(2)
                 .map(line -> line.substring(2, line.indexOf(" | ")))
