@@ -77,6 +77,7 @@ final class TwinsIT {
             "JTA-REPOSITORY-ROLLBACK-IN_SPLIT-free",
             "JMS-REPOSITORY-FAILED_COMMIT-STRAIGHT-free",
             "SPRING-REPOSITORY-REQUIRES_NEW-STRAIGHT-free",
+            "NO_TRANSACTION-TICK-COMMIT-STRAIGHT-waits",
             "NO_TRANSACTION-LOCK-COMMIT-STRAIGHT-waits");
 
     @RegisterExtension
