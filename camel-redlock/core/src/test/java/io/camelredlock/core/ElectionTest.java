@@ -7,6 +7,7 @@ import io.camelredlock.core.model.ModelCluster;
 import io.camelredlock.core.model.ModelCluster.Member;
 import io.camelredlock.core.model.ModelNode;
 import io.camelredlock.core.model.ModelServer;
+import io.camelredlock.core.spi.Metrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two members compete for leadership in virtual time. */
 class ElectionTest {
@@ -27,14 +30,24 @@ class ElectionTest {
     private final Candidate b = new Candidate("b");
 
     /** A member, its election and the events that it received. */
-    private final class Candidate implements ElectionListener {
+    private final class Candidate implements ElectionListener, Metrics {
         private final Member member;
         private final LeaderElection election;
         private final List<String> events = new ArrayList<>();
+        private Runnable whileTheLeaseEnds = () -> {};
 
         Candidate(String id) {
-            member = cluster.member(id);
+            member = cluster.member(id, RedlockOptions.builder().ttl(TTL), this);
             election = member.redlock().election("orders", this);
+        }
+
+        void leave(boolean observes) {
+            CompletionStage<?> drained = CompletableFuture.completedFuture(null);
+            if (observes) {
+                election.disable(drained);
+            } else {
+                election.stop(drained);
+            }
         }
 
         @Override
@@ -45,6 +58,11 @@ class ElectionTest {
         @Override
         public void lost(LeaderElection election, Loss loss) {
             events.add("lost " + loss.reason());
+        }
+
+        @Override
+        public void lost(Loss.Reason reason) {
+            whileTheLeaseEnds.run();
         }
 
         @Override
@@ -183,6 +201,31 @@ class ElectionTest {
 
         assertThat(b.election.isLeader()).isTrue();
         assertThat(a.events).containsSubsequence("gained", "lost EXPIRED");
+    }
+
+    /** Another thread sees at once that the term is over, and may leave before the election has told its listener. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reportsALossAlthoughTheMemberLeavesWhileItsLeaseEnds(boolean observes) {
+        startBoth();
+        a.whileTheLeaseEnds = () -> a.leave(observes);
+
+        a.member.links().forEach(ModelNode::freeze);
+        cluster.pass(TTL);
+
+        assertThat(a.events).filteredOn(event -> event.startsWith("lost")).containsExactly("lost EXPIRED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reportsALossAlthoughTheMemberLeavesBeforeItsLateTimerFires(boolean observes) {
+        startBoth();
+
+        cluster.time().pause(TTL);
+        a.leave(observes);
+        cluster.pass(TTL);
+
+        assertThat(a.events).filteredOn(event -> event.startsWith("lost")).containsExactly("lost EXPIRED");
     }
 
     @Test

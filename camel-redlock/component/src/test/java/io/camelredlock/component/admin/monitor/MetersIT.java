@@ -123,10 +123,11 @@ final class MetersIT {
     @Test
     void countsALossByReason(RedisNodes nodes) throws Exception {
         a.leading("orders");
-        await().until(() -> transitions() == 1); // A term that ends before its gain is recorded does not count.
+        await().until(() -> transitions() == 1);
         nodes.forEach(RedisNode::kill);
 
-        await().until(() -> gauge("redlock.leader") == 0 && transitions() == 2);
+        await().untilAsserted(() ->
+                assertThat(List.of(gauge("redlock.leader"), transitions())).containsExactly(0.0, 2.0));
         assertThat(registry.get("redlock.losses")
                         .tag("reason", "expired")
                         .counter()
