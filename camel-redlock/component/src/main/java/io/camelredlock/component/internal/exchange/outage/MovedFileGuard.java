@@ -17,11 +17,11 @@ import org.apache.camel.component.file.strategy.GenericFileRenamer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a clustered {@code file:} consumer from deleting a file that another leader has moved. Thread-safe.
+ * Keeps a {@code file:} consumer from deleting a file that another member has moved. Thread-safe.
  *
- * <p>Camel deletes the target of a move first, and only then notices that the source is gone. If a step outlasts its
- * term, two leaders move the same file, and either may be the second. So the guard does not ask whose term has ended.
- * It leaves remote folders alone, where each look would cost a listing.
+ * <p>Camel deletes the target of a move first, and only then notices that the source is gone. Two members move the
+ * same file if both poll its folder, or if a leader's step outlasts its term. Either may be the second, so the guard
+ * does not ask whose lease has ended. It leaves remote folders alone, where each look would cost a listing.
  */
 record MovedFileGuard() implements StatelessAdvice {
 
@@ -68,7 +68,7 @@ record MovedFileGuard() implements StatelessAdvice {
             if (!folder.existsFile(file.getAbsoluteFilePath()) && folder.existsFile(target.getAbsoluteFilePath())) {
                 throw new GenericFileOperationFailedException("Skipped the move of " + file.getAbsoluteFilePath()
                         + ", because that file is gone and " + target.getAbsoluteFilePath() + " exists. Another"
-                        + " leader has probably processed it too, so check your data for a repeat");
+                        + " member has probably taken it too, so check your data for a repeat");
             }
             return target;
         }

@@ -132,14 +132,14 @@ public final class SourceRoutes extends LifecycleStrategySupport {
                 SourceRoute examined = new SourceRoute(route, outageRisks, () -> hasJavaLocks);
                 byId.put(route.getRouteId(), examined);
                 enginesHolding(route, examined.outlook).forEach(engine -> examined.origins.use(engine.ticker()));
-                guardItems(examined);
+                guardItems(examined, outline);
             }
         } catch (RuntimeException | LinkageError unreadable) {
             LOG.warn(UNEXAMINED, route.getRouteId(), unreadable);
         }
     }
 
-    private void guardItems(SourceRoute source) {
+    private void guardItems(SourceRoute source, RouteOutline outline) {
         Route route = source.route;
         Supplier<@Nullable SourceRoute> present = () -> find(route.getRouteId());
         if (source.outlook.consumer().has(Trait.PARKS_ROWS)) {
@@ -152,17 +152,19 @@ public final class SourceRoutes extends LifecycleStrategySupport {
         if (source.outlook.returnsToNextLeader()) {
             new StoppedStepCheck(this::find).attachTo(route);
         }
-        if (isLeadersFolder(route)) {
+        if (isSharedFolder(outline)) {
             addOnce(route, new MovedFileGuard());
         }
     }
 
-    private static boolean isLeadersFolder(Route route) {
+    /** Whether the route polls a local folder, and shows by a leadership or a lease that other members run it too. */
+    private static boolean isSharedFolder(RouteOutline outline) {
+        Route route = outline.route();
         boolean isClustered = RouteLeadership.governs(route)
                 || (RouteNamespaces.stopsByPolicy(route)
                         && route.getCamelContext().hasService(ServiceSettings.class) != null);
-        return isClustered
-                && EndpointInspector.isOf(EndpointInspector.sourceOf(route.getEndpoint()), "file")
+        return EndpointInspector.isOf(EndpointInspector.sourceOf(route.getEndpoint()), "file")
+                && (isClustered || outline.takesLeases())
                 && MovedFileGuard.fits(route);
     }
 
@@ -170,7 +172,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
     private void requireHooks(RouteOutline outline) {
         Route route = outline.route();
         String user = "route '" + route.getRouteId() + "'";
-        if (isLeadersFolder(route)) {
+        if (isSharedFolder(outline)) {
             FileCompletions.requireFields(user);
         }
         if (HAS_FILES
