@@ -216,16 +216,16 @@ class ElectionTest {
         assertThat(a.events).filteredOn(event -> event.startsWith("lost")).containsExactly("lost EXPIRED");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void reportsALossAlthoughTheMemberLeavesBeforeItsLateTimerFires(boolean observes) {
+    @Test
+    void aStopThatComesBeforeALateTimerKeepsTheLeaseUntilTheWorkHasDrained() {
         startBoth();
 
-        cluster.time().pause(TTL);
-        a.leave(observes);
-        cluster.pass(TTL);
+        cluster.time().pause(a.election.remaining().plusMillis(10));
+        a.election.stop(new CompletableFuture<>());
+        cluster.pass(TTL.multipliedBy(3));
 
-        assertThat(a.events).filteredOn(event -> event.startsWith("lost")).containsExactly("lost EXPIRED");
+        assertThat(b.election.isLeader()).isFalse();
+        assertThat(a.events).containsExactly("gained");
     }
 
     @Test

@@ -68,7 +68,7 @@ record MovedFileGuard() implements StatelessAdvice {
             if (!folder.existsFile(file.getAbsoluteFilePath()) && folder.existsFile(target.getAbsoluteFilePath())) {
                 throw new GenericFileOperationFailedException("Skipped the move of " + file.getAbsoluteFilePath()
                         + ", because that file is gone and " + target.getAbsoluteFilePath() + " exists. Another"
-                        + " member has probably taken it too, so check your data for a repeat");
+                        + " member may have taken it too, so check your data for a repeat");
             }
             return target;
         }
