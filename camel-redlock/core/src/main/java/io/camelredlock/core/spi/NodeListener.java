@@ -9,6 +9,9 @@ public interface NodeListener {
     /** The node has connected or recovered, and votes. */
     void available(Node node);
 
+    /** The node has refused a command for a reason that applies to every grant, such as a full disk. */
+    default void refusing(Node node) {}
+
     /** Somebody released the resource on this node. */
     void released(Node node, Resource resource);
 

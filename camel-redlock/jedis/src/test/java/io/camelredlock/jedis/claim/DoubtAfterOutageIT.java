@@ -63,6 +63,7 @@ final class DoubtAfterOutageIT {
                 .add("one server refuses writes", Rivals.onOneServer(goesOn(DoubtAfterOutageIT::refuseWrites)))
                 .add("three servers hang", Rivals.on(three, goesOn(DoubtAfterOutageIT::hang)))
                 .add("three servers refuse writes", Rivals.on(three, goesOn(DoubtAfterOutageIT::refuseWrites)))
+                .add("an idle rival asks after refused writes", Rivals.on(three, DoubtAfterOutageIT::askAfterRefusals))
                 .add("a flush, as the manual's user", Rivals.onOneServer(DoubtAfterOutageIT::flushAsReleasedUser))
                 .add("shut out of one server", Rivals.onOneServer(DoubtAfterOutageIT::resumeThenBeOvertaken))
                 .add("shut out of three servers", Rivals.on(three, DoubtAfterOutageIT::resumeThenBeOvertaken))
@@ -144,6 +145,21 @@ final class DoubtAfterOutageIT {
         awaitDoubt.run();
         Engines.assertGone(nodes, key(LOCK));
         nodes.forEach(node -> node.command("CONFIG", "SET", "min-replicas-to-write", "0"));
+    }
+
+    /** The rival makes no attempt during the outage, so only its routine checks show it the refusals (S-T10). */
+    private static void askAfterRefusals(Rivals rivals) throws Exception {
+        prepare(rivals);
+        Redlock rival = rivals.member("rival");
+        try (LongWork work = LongWork.under(rivals.member("worker"), LOCK)) {
+            LeaseWatch watch = LeaseWatch.of(work.lease());
+            refuseWrites(rivals.nodes, () -> await().until(watch::isInDoubt));
+            CompletableFuture<Lease> waiter = waiter(rival);
+
+            await().failFast("the rival enters beside the work", waiter::isDone).until(watch::isValid);
+            work.succeed();
+            assertThat(get(waiter).fencingToken()).isGreaterThan(work.lease().fencingToken());
+        }
     }
 
     private static void killMaster(RedisNodes nodes, Runnable awaitDoubt) {

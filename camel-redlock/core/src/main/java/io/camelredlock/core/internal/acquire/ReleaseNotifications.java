@@ -109,6 +109,12 @@ public final class ReleaseNotifications implements NodeListener {
         whenAvailable.forEach(Runnable::run);
     }
 
+    /** A member that has made no attempt meanwhile must also leave the holders time to return (S-T10). */
+    @Override
+    public void refusing(Node node) {
+        nodes.trust().histories().refused(nodes.all().indexOf(node));
+    }
+
     @Override
     public void released(Node node, Resource resource) {
         released(node, resource, 0);

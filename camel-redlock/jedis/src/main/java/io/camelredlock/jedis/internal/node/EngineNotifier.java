@@ -50,6 +50,10 @@ public final class EngineNotifier {
         notifyListener(engine -> engine.available(node()));
     }
 
+    synchronized void refusing() {
+        notifyListener(engine -> engine.refusing(node()));
+    }
+
     synchronized void observed(Evidence evidence) {
         notifyListener(engine -> engine.observed(node(), evidence));
     }
