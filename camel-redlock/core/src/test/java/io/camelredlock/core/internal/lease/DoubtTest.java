@@ -105,6 +105,27 @@ final class DoubtTest {
         assertThat(scene.worker.redlock().threadLocks().isClaimed(lease)).isTrue();
     }
 
+    /** The worker reaches two nodes, and only one of them proves its lease. The rival's quorum leaves that one out. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDoubtGivesWayToAClaimIfTheNodesInReachCannotEndIt(boolean hadAllKeys) {
+        scene = new DoubtScene(3);
+        scene.worker.link(1).down(!hadAllKeys);
+        Lease lease = inDoubt();
+        scene.cluster.servers().get(1).forget();
+        scene.worker.link(0).down(false);
+        scene.worker.link(1).down(false);
+        scene.rival.link(1).down(false);
+        scene.rival.link(2).down(false);
+        CompletableFuture<Optional<Lease>> rival = waiter(scene.rival);
+
+        scene.pass(60);
+
+        assertThat(rival).isNotDone();
+        lease.releaseAsync();
+        assertThat(scene.within(25, rival).fencingToken()).isGreaterThan(lease.fencingToken());
+    }
+
     static Stream<Named<Consumer<Lease>>> questions() {
         return Stream.of(
                 Named.of("isValid", lease -> assertThat(lease.isValid()).isFalse()),
