@@ -190,9 +190,9 @@ final class CallTimeoutsIT {
                 .notifications(false)
                 .retryDelay(Duration.ofMillis(20))
                 .retryJitter(Duration.ofMillis(10));
-        some.forEach(node -> node.command("CONFIG", "RESETSTAT"));
         some.forEach(node -> node.command("SET", Engines.key("orders"), "theirs", "PX", "60000"));
         Redlock redlock = Engines.connected(engines.connect(Engines.at(addresses), options));
+        some.forEach(node -> node.command("CONFIG", "RESETSTAT"));
 
         assertThat(redlock.acquire(redlock.request("orders").retryCount(retries)))
                 .isEmpty();
@@ -203,9 +203,9 @@ final class CallTimeoutsIT {
         assertThat(refusals(some).max()).hasValue(retries + 1L);
     }
 
-    /** A refusal reads the meta hash once and the ledger twice. */
+    /** Each attempt tries one SET, and the first also writes the member's fingerprint. A release sets nothing. */
     private static LongStream refusals(List<RedisNode> nodes) {
-        return nodes.stream().mapToLong(node -> node.calls("hmget") / 3);
+        return nodes.stream().mapToLong(node -> Math.max(0, node.calls("set") - 1));
     }
 
     @Test
