@@ -18,6 +18,7 @@ import io.camelredlock.jedis.internal.script.LuaData;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -95,6 +96,21 @@ class ProofRulesTest {
 
         assertThat(holder(Verb.RESUME)).isEqualTo(Outcome.LOST);
         assertThat(holder(Verb.RECLAIM)).isEqualTo(Outcome.LOST);
+    }
+
+    /** A promoted replica whose clock is behind can mint the same fencing token as its old master has. */
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void leaseOfAnotherServerSparesAHolderWithTheSameFencingToken(boolean runsScripts, boolean followsRelease) {
+        expire(runsScripts);
+        if (followsRelease) {
+            server.deleteAll(LOCK);
+        }
+        Answer grant = run(Verb.ACQUIRE, RIVAL, 0);
+        fence = (followsRelease ? grant : run(Verb.MINT, RIVAL, 0)).fences().getFirst();
+
+        assertThat(holder(Verb.RESUME)).isEqualTo(Outcome.LOST);
+        assertThat(run(Verb.EXTEND, RIVAL, fence).outcome()).isEqualTo(Outcome.OK);
     }
 
     /** The counter of a later lease may have been lost with its hash. */

@@ -15,11 +15,17 @@ local fenceOf, tokenAt = commandArgument, resourceCount + 1
 
 local function resume()
   --include grant
+  -- A lease from an old master may have the same fencing token as the holder on this node. So another's key must be that of an attempt
+  -- that has found an unreleased grant, and has not moved the counter since.
+  local function isFreeOrWaiting(j)
+    return not owners[j] or (metas[j].unreleasedEnd > 0 and call('HMGET', metaKey(j), MINTER)[1] ~= owners[j])
+  end
+
   local token = commandArgument(tokenAt)
   for j = 1, resourceCount do
     local meta = metas[j]
     local isUnreleased = meta.grantEnd > 0 or meta.unreleasedEnd > 0
-    if owners[j] ~= token and not (meta.counter == fenceOf(j) and isUnreleased and mayTakeBack(j, token)) then
+    if owners[j] ~= token and not (meta.counter == fenceOf(j) and isUnreleased and isFreeOrWaiting(j) and mayTakeBack(j, token)) then
       return refuseUnlessOwner(tokenAt)
     end
   end
