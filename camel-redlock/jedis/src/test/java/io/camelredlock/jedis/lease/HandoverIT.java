@@ -61,6 +61,7 @@ final class HandoverIT {
     @Tag("slow")
     @Tag("scenario")
     void theAdoptedLeaseSurvivesTheGiversDeath(RedisNodes nodes) {
+        Redlock adopter = engines.connected(nodes, TTL); // first, because the hand-over lasts only one ttl
         List<String> lines = new CopyOnWriteArrayList<>();
         try (JvmProcess giver = JvmProcess.of(MemberJvm.class)
                 .arguments(nodes.addresses(), Long.toString(TTL.toMillis()))
@@ -73,7 +74,6 @@ final class HandoverIT {
             giver.kill();
             String handover = lines.getLast().replace("hands over ", "");
 
-            Redlock adopter = engines.connected(nodes, TTL);
             Lease adopted = adopter.adopt(handover, request -> request.autoExtend(true));
 
             Engines.await().during(TTL.multipliedBy(2)).until(adopted::isValid);
