@@ -113,6 +113,16 @@ class ProofRulesTest {
         assertThat(run(Verb.EXTEND, RIVAL, fence).outcome()).isEqualTo(Outcome.OK);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, RESUME", "false, RESUME", "true, RECLAIM", "false, RECLAIM", "true, HEAL", "false, HEAL"})
+    void leaseOfAnotherServerSparesAHolderThatHasRestoredItsKey(boolean runsScripts, Verb restore) {
+        expire(runsScripts);
+        holder(restore);
+
+        assertThat(run(Verb.RESUME, RIVAL, fence).outcome()).isEqualTo(Outcome.LOST);
+        assertThat(holder(Verb.EXTEND)).isEqualTo(Outcome.OK);
+    }
+
     /** The counter of a later lease may have been lost with its hash. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})

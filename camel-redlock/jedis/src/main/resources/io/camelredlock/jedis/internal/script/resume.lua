@@ -16,9 +16,9 @@ local fenceOf, tokenAt = commandArgument, resourceCount + 1
 local function resume()
   --include grant
   -- A lease from an old master may have the same fencing token as the holder on this node. So another's key must be that of an attempt
-  -- that has found an unreleased grant, and has not moved the counter since.
+  -- that has found an unreleased grant, and has no fencing token yet.
   local function isFreeOrWaiting(j)
-    return not owners[j] or (metas[j].unreleasedEnd > 0 and call('HMGET', metaKey(j), MINTER)[1] ~= owners[j])
+    return not owners[j] or (metas[j].unreleasedEnd > 0 and call('HMGET', metaKey(j), FENCED_TOKEN)[1] ~= owners[j])
   end
 
   local token = commandArgument(tokenAt)
