@@ -122,6 +122,7 @@ final class DoubtTest {
         scene.pass(60);
 
         assertThat(rival).isNotDone();
+        assertThat(lease.loss()).map(Loss::reason).contains(hadAllKeys ? Loss.Reason.TAKEN_OVER : Loss.Reason.EXPIRED);
         lease.releaseAsync();
         assertThat(scene.within(25, rival).fencingToken()).isGreaterThan(lease.fencingToken());
     }
