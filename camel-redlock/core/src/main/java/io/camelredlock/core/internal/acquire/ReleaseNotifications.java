@@ -112,7 +112,7 @@ public final class ReleaseNotifications implements NodeListener {
     /** A member that has made no attempt meanwhile must also leave the holders time to return (S-T10). */
     @Override
     public void refusing(Node node) {
-        nodes.trust().histories().refused(nodes.all().indexOf(node));
+        nodes.trust().histories().refusedOtherWrite(nodes.all().indexOf(node));
     }
 
     @Override
