@@ -166,6 +166,8 @@ final class LostTickIT extends TwoTickingContexts {
         second.component().getConfiguration().setTakeover(Takeover.GUARDED);
         lose(nodes, r -> r.from("direct:tick").to(step).process(longWork()));
         Redlock operator = second.component().redlock();
+        // The waiter's key may be there first, and a free would then miss the claim.
+        soon().until(() -> nodes.get(0).ask(jedis -> jedis.hexists("{redlock:" + name + "}:meta", "s")));
         String grant = soon().ignoreExceptions()
                 .until(this::holder, Optional::isPresent)
                 .orElseThrow()
