@@ -24,6 +24,7 @@ import io.camelredlock.core.spi.Token;
 import io.camelredlock.core.spi.Verb;
 import io.camelredlock.jedis.internal.script.LuaData;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -178,11 +179,15 @@ class ClaimRulesTest {
 
     @Test
     void abandonedClaimIsLeftToExpire() {
-        Lease work = lose(work(member("worker")));
+        Member worker = member("worker");
+        Lease work = lose(work(worker));
+        List<Verb> sent = new ArrayList<>();
+        worker.link(0).refuse(command -> !sent.add(command.verb()));
         work.abandon();
         work.releaseAsync();
 
         cluster.pass(SECOND);
+        assertThat(sent).as("no late release (S-J3)").doesNotContain(Verb.RESUME);
         assertThat(server().isHeld(LOCK)).isTrue();
         cluster.pass(TTL);
         assertThat(server().isHeld(LOCK)).isFalse();
