@@ -1,7 +1,7 @@
 -- Gives a lease its keys again after its deadline, if no later lease can have begun on this node's data (S-J2). It then extends them.
 --
 -- Every lease mints before it begins, and an attempt that follows an unreleased grant mints only when it is about to (S-J1). So a counter
--- that equals the lease's fencing token is the proof, and a key of another token belongs to an attempt that still waits, or to a claim.
+-- that equals the lease's fencing token is the proof. The lease then also takes the key of an attempt that still waits.
 -- A refusal writes nothing, because a counter that this script had raised would pass for the proof in the next round.
 --
 -- Shared  see terms.lua
