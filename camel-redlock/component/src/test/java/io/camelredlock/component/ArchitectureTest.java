@@ -65,6 +65,8 @@ final class ArchitectureTest {
                             "activity",
                             "hold",
                             "work",
+                            "source",
+                            "guards",
                             "outage",
                             "steps"),
                     wing("lock", "common", "waits", "operations", "schedule", "repository"),

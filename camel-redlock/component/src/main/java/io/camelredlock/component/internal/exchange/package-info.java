@@ -10,6 +10,8 @@
  * activity      knows whether an exchange is at work
  * hold          keeps a lease until its last user has ended
  * work          ties leases to exchanges
+ * source        knows where an item came from, and how long it can wait
+ * guards        keeps pollers from parking or deleting a good item
  * outage        holds an item back, or returns it to its source
  * steps         wraps each step of a route
  * </pre>

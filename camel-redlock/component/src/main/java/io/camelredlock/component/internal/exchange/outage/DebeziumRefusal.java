@@ -3,6 +3,7 @@ package io.camelredlock.component.internal.exchange.outage;
 
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.internal.cluster.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.exchange.source.RouteLeadership;
 import io.camelredlock.component.internal.support.camel.EndpointInspector;
 import io.camelredlock.component.internal.support.camel.RouteNamespaces;
 import org.apache.camel.Exchange;

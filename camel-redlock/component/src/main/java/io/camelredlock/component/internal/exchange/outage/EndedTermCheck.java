@@ -2,6 +2,10 @@
 package io.camelredlock.component.internal.exchange.outage;
 
 import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.exchange.source.ExchangeTerms;
+import io.camelredlock.component.internal.exchange.source.ItemShare;
+import io.camelredlock.component.internal.exchange.source.OriginTracer;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.component.internal.exchange.work.HandlerSteps;
 import io.camelredlock.component.internal.support.camel.CamelVersionCheck;
 import io.camelredlock.component.internal.support.routes.StepDefinitions;

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.exchange.outage;
 
 import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.exchange.source.RouteLeadership;
 import io.camelredlock.component.internal.support.camel.ContextPlugins;
 import io.camelredlock.component.internal.support.camel.RouteNamespaces;
 import io.camelredlock.component.internal.support.camel.StatelessAdvice;

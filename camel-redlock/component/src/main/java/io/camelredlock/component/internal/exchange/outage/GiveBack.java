@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.exchange.outage;
 
+import io.camelredlock.component.internal.exchange.source.ItemShare;
+import io.camelredlock.component.internal.exchange.source.LockFailures;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.component.internal.support.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.support.routes.NextHandler;
 import io.camelredlock.component.internal.support.routes.Redelivery;

@@ -2,6 +2,10 @@
 package io.camelredlock.component.internal.exchange.outage;
 
 import io.camelredlock.component.internal.cluster.fitness.RouteProgress;
+import io.camelredlock.component.internal.exchange.source.HoldBackLimit;
+import io.camelredlock.component.internal.exchange.source.ItemShare;
+import io.camelredlock.component.internal.exchange.source.OriginTracer;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.component.internal.exchange.transaction.CurrentTransaction;
 import io.camelredlock.component.internal.support.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.support.engine.CamelEngine;

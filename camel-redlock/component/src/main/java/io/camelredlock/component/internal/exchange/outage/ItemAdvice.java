@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.exchange.outage;
 
+import io.camelredlock.component.internal.exchange.guards.ParkedFileGuard;
+import io.camelredlock.component.internal.exchange.source.ItemShare;
+import io.camelredlock.component.internal.exchange.source.LockFailures;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.component.internal.support.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.support.routes.ConsumerProfile.Trait;
 import java.util.Map;
@@ -18,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * returns, whatever the route has made of the failure. {@link GiveBack} describes the whole mechanism. Thread-safe.
  *
  * @param sources gives the present state of the route, which a restart replaces
- * @param givenBack the files that wait for each {@link SharedDoneFile}
+ * @param givenBack the files that wait for each {@code SharedDoneFile}
  */
 record ItemAdvice(Supplier<@Nullable SourceRoute> sources, Map<String, Set<String>> givenBack)
         implements CamelInternalProcessorAdvice<ItemShare> {

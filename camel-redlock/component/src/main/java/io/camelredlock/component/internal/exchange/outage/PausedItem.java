@@ -2,6 +2,9 @@
 package io.camelredlock.component.internal.exchange.outage;
 
 import io.camelredlock.component.internal.cluster.fitness.RouteProgress;
+import io.camelredlock.component.internal.exchange.source.HoldBackLimit;
+import io.camelredlock.component.internal.exchange.source.OriginTracer;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.spi.Ticker;
 import java.util.function.LongConsumer;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.camelredlock.component.internal.exchange.outage;
 
+import io.camelredlock.component.internal.exchange.source.ItemShare;
+import io.camelredlock.component.internal.exchange.source.LockFailures;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Processor;

@@ -2,6 +2,10 @@
 package io.camelredlock.component.internal.exchange.outage;
 
 import io.camelredlock.component.LockNotAcquiredException;
+import io.camelredlock.component.internal.exchange.source.ExchangeTerms;
+import io.camelredlock.component.internal.exchange.source.RouteLeadership;
+import io.camelredlock.component.internal.exchange.source.RouteOutageRisks;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.component.internal.support.camel.RouteStopState;
 import io.camelredlock.component.internal.support.engine.GracefulStop;
 import io.camelredlock.component.internal.support.routes.ConsumerProfile.Trait;

@@ -4,6 +4,14 @@ package io.camelredlock.component.internal.exchange.outage;
 import io.camelredlock.component.internal.admin.findings.Check;
 import io.camelredlock.component.internal.admin.findings.RouteFindings;
 import io.camelredlock.component.internal.cluster.leader.ServiceSettings;
+import io.camelredlock.component.internal.exchange.guards.FileCompletions;
+import io.camelredlock.component.internal.exchange.guards.MovedFileGuard;
+import io.camelredlock.component.internal.exchange.guards.ParkedFileGuard;
+import io.camelredlock.component.internal.exchange.guards.ParkedRowGuard;
+import io.camelredlock.component.internal.exchange.source.HoldBackLimit;
+import io.camelredlock.component.internal.exchange.source.RouteLeadership;
+import io.camelredlock.component.internal.exchange.source.RouteOutageRisks;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.component.internal.support.camel.ContextPlugins;
 import io.camelredlock.component.internal.support.camel.Contexts;
 import io.camelredlock.component.internal.support.camel.EndpointInspector;
@@ -55,7 +63,7 @@ public final class SourceRoutes extends LifecycleStrategySupport {
     private final Map<String, SourceRoute> byId = new ConcurrentHashMap<>();
     private final Map<Object, Supplier<Optional<Redlock>>> byComponent = new ConcurrentHashMap<>();
 
-    /** The files that wait for each {@link SharedDoneFile}. It is bounded, because other members may finish them. */
+    /** The files that wait for each {@code SharedDoneFile}. It is bounded, because other members may finish them. */
     private final Map<String, Set<String>> givenBack = LRUCacheFactory.newLRUCache(1000);
 
     private volatile boolean hasJavaLocks;

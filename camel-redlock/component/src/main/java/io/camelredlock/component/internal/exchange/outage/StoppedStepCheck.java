@@ -2,6 +2,8 @@
 package io.camelredlock.component.internal.exchange.outage;
 
 import io.camelredlock.component.LeadershipLostException;
+import io.camelredlock.component.internal.exchange.source.ExchangeTerms;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import io.camelredlock.component.internal.exchange.transaction.CurrentTransaction;
 import io.camelredlock.component.internal.support.camel.StatelessAdvice;
 import io.camelredlock.component.internal.support.routes.NextHandler;

@@ -2,6 +2,7 @@
 package io.camelredlock.component.internal.exchange.outage;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.camelredlock.component.internal.exchange.source.HoldBackLimit;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.Redlock;
 import io.camelredlock.core.RedlockException;

@@ -9,7 +9,7 @@ import io.camelredlock.component.internal.exchange.completion.WorkEnd;
 import io.camelredlock.component.internal.exchange.completion.WorkOutcome;
 import io.camelredlock.component.internal.exchange.hold.Hold;
 import io.camelredlock.component.internal.exchange.hold.LockPurpose;
-import io.camelredlock.component.internal.exchange.outage.LockFailures;
+import io.camelredlock.component.internal.exchange.source.LockFailures;
 import io.camelredlock.component.internal.exchange.work.OpenWork;
 import io.camelredlock.component.internal.lock.common.ComponentLocks;
 import io.camelredlock.component.internal.lock.common.ExchangeResumer;

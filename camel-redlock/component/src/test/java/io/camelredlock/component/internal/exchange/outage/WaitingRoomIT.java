@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.camelredlock.component.fixture.LockContext;
+import io.camelredlock.component.internal.exchange.source.ExchangeOrigin;
+import io.camelredlock.component.internal.exchange.source.HoldBackLimit;
+import io.camelredlock.component.internal.exchange.source.TimeoutStart;
 import io.camelredlock.core.Lease;
 import io.camelredlock.core.LeaseRequest;
 import io.camelredlock.core.QuorumUnreachableException;

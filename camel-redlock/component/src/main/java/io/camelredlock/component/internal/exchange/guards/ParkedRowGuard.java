@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.guards;
 
 import io.camelredlock.component.internal.cluster.drain.MasterRouteShutdown;
+import io.camelredlock.component.internal.exchange.source.LockFailures;
+import io.camelredlock.component.internal.exchange.source.SourceRoute;
 import java.util.function.Supplier;
 import org.apache.camel.Exchange;
 import org.apache.camel.Ordered;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sources gives the present state of the route, which a restart replaces
  */
-record ParkedRowGuard(Supplier<@Nullable SourceRoute> sources)
+public record ParkedRowGuard(Supplier<@Nullable SourceRoute> sources)
         implements CamelInternalProcessorAdvice<SqlConsumer>, Ordered {
 
     @Override

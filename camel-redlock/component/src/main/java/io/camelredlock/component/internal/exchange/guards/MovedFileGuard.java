@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.guards;
 
 import io.camelredlock.component.internal.support.camel.EndpointInspector;
 import io.camelredlock.component.internal.support.camel.StatelessAdvice;
@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  * same file if both poll its folder, or if a leader's step outlasts its term. Either may be the second, so the guard
  * does not ask whose lease has ended. It leaves remote folders alone, where each look would cost a listing.
  */
-record MovedFileGuard() implements StatelessAdvice {
+public record MovedFileGuard() implements StatelessAdvice {
 
     /** Whether the route polls a local folder with Camel's own strategy. It needs camel-file. */
-    static boolean fits(Route route) {
+    public static boolean fits(Route route) {
         return EndpointInspector.sourceOf(route.getEndpoint()) instanceof FileEndpoint folder
                 && folder.getProcessStrategy() == null;
     }

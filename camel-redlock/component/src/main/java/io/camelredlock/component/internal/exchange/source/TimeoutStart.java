@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import io.camelredlock.core.spi.Ticker;
 import java.time.Duration;
@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param clock null if the route has met no engine yet; such a moment does not age
  */
-record TimeoutStart(@Nullable Ticker clock, long nanos) {
+public record TimeoutStart(@Nullable Ticker clock, long nanos) {
 
-    static TimeoutStart now(@Nullable Ticker clock) {
+    public static TimeoutStart now(@Nullable Ticker clock) {
         return new TimeoutStart(clock, clock == null ? 0 : clock.nanosNotAhead());
     }
 

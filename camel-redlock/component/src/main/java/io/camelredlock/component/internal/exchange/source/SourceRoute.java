@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import io.camelredlock.component.internal.support.camel.RouteNamespaces;
 import io.camelredlock.component.internal.support.routes.ConsumerProfile.Trait;
@@ -12,26 +12,26 @@ import org.apache.camel.Route;
  * they wait for a lock until an outage of Redis is over. A schedule that fetches a file counts
  * too. This class has what the steps need to know of the route. Thread-safe.
  */
-final class SourceRoute {
+public final class SourceRoute {
 
     /** Says how an outage would affect the items of the route. */
-    final RouteOutageRisks outlook;
+    public final RouteOutageRisks outlook;
 
-    final OriginTracer origins;
-    final Route route;
-    final ExchangeTerms terms;
+    public final OriginTracer origins;
+    public final Route route;
+    public final ExchangeTerms terms;
 
     /**
      * Whether the acknowledgement of an item that ends after its term could destroy another item. That needs
      * {@code master:}, because only that stops a consumer while its item runs. A route policy waits for the
      * item.
      */
-    final boolean harmsIfLate;
+    public final boolean harmsIfLate;
 
     private final BooleanSupplier hasJavaLocks;
 
     /** {@code hasJavaLocks} says whether the application's own code has got the engine, and so may lock in any step. */
-    SourceRoute(Route route, RouteOutageRisks outlook, BooleanSupplier hasJavaLocks) {
+    public SourceRoute(Route route, RouteOutageRisks outlook, BooleanSupplier hasJavaLocks) {
         this.hasJavaLocks = hasJavaLocks;
         this.route = route;
         this.outlook = outlook;
@@ -41,17 +41,17 @@ final class SourceRoute {
     }
 
     /** Whether a lock failure can reach the items of the route. Any other route is spared all cost. */
-    boolean isWatched() {
+    public boolean isWatched() {
         return outlook.mayMeetLeases() || hasJavaLocks.getAsBoolean();
     }
 
-    /** Whether {@link GiveBack} returns its items after such a failure. */
-    boolean givesBack() {
+    /** Whether {@code GiveBack} returns its items after such a failure. */
+    public boolean givesBack() {
         return outlook.redelivery().isExpected() && isWatched();
     }
 
     /** Returns how much longer the exchange may be held back. Call this on the thread of the step. */
-    HoldBackLimit limitFor(OriginTracer.Trace trace, Ticker ticker) {
+    public HoldBackLimit limitFor(OriginTracer.Trace trace, Ticker ticker) {
         HoldBackLimit limit = trace.origin()
                 .restOf(outlook.ofConsumer(), outlook.ofDelivery())
                 .orShorter(TransactionTimeouts.ofThread(ticker));

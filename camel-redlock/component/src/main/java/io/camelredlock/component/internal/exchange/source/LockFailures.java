@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import io.camelredlock.component.HandoverRefusedException;
 import io.camelredlock.component.LeadershipLostException;
@@ -39,7 +39,7 @@ public final class LockFailures {
     }
 
     /** Returns the lock failure, if the exception is one or has one among its causes. */
-    static @Nullable Exception in(@Nullable Throwable failure) {
+    public static @Nullable Exception in(@Nullable Throwable failure) {
         if (failure == null) {
             return null;
         }
@@ -73,7 +73,7 @@ public final class LockFailures {
     /**
      * Whether a lock failure or the stop of its route has ended the exchange. Its source must then not park the item.
      */
-    static boolean cutShort(Exchange exchange) {
+    public static boolean cutShort(Exchange exchange) {
         if (in(exchange.getException()) != null) {
             return true;
         }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import java.time.Duration;
 
@@ -9,16 +9,16 @@ import java.time.Duration;
  *
  * @param cause what sets the limit, in words for a message
  */
-record HoldBackLimit(Duration time, String cause) {
+public record HoldBackLimit(Duration time, String cause) {
 
-    static final HoldBackLimit HOUR = new HoldBackLimit(Duration.ofHours(1), "the limit of one hour");
+    public static final HoldBackLimit HOUR = new HoldBackLimit(Duration.ofHours(1), "the limit of one hour");
 
     /** Ends the wait after 4/5 of the time-out of a broker or transaction, and leaves the rest for the work. */
     static HoldBackLimit within(Duration timeout, String cause) {
         return HOUR.orShorter(new HoldBackLimit(Duration.ofMillis(timeout.toMillis() / 5 * 4), cause));
     }
 
-    static HoldBackLimit ofTransaction(Duration timeout) {
+    public static HoldBackLimit ofTransaction(Duration timeout) {
         return within(timeout, "the time-out of its transaction");
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.guards;
 
 import io.camelredlock.component.internal.exchange.copies.CopyUnitOfWork;
 import io.camelredlock.component.internal.support.camel.PrivateFields;
@@ -12,11 +12,11 @@ import org.apache.camel.spi.UnitOfWork;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the completions with which Camel moves the files of an exchange, and their strategies. Needs camel-file. */
-final class FileCompletions {
+public final class FileCompletions {
 
     private FileCompletions() {}
 
-    static void requireFields(String user) {
+    public static void requireFields(String user) {
         PrivateFields.require(user, DefaultUnitOfWork.class, "synchronizations");
         PrivateFields.require(user, GenericFileOnCompletion.class, "processStrategy");
     }

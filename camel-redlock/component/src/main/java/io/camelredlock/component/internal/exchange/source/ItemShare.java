@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells one exchange whether its item must go back to its source. The consumer's own exchange has a share, and so has
- * each part for which it waits. All shares of an item see the same notes, which say why {@link GiveBack} returns it to
+ * each part for which it waits. All shares of an item see the same notes, which say why {@code GiveBack} returns it to
  * its source. No handler or strategy can clear a note, as it can the exception of an exchange. Thread-safe.
  */
-final class ItemShare {
+public final class ItemShare {
 
     /** The notes of one item. Its lock guards all changes. */
     private static final class Notes {
@@ -34,13 +34,13 @@ final class ItemShare {
     }
 
     /** The share of the exchange that waits for this part. Null for the consumer's own exchange. */
-    final @Nullable ItemShare whole;
+    public final @Nullable ItemShare whole;
 
     /**
-     * A {@link RecipientWatch} has seen this failure in the running step. {@link GiveBack} notes it only if that step
+     * A {@code RecipientWatch} has seen this failure in the running step. {@code GiveBack} notes it only if that step
      * hides it, because a retry or a fail-over may still cure a failure that the step passes on.
      */
-    volatile @Nullable Exception failureOfRecipient;
+    public volatile @Nullable Exception failureOfRecipient;
 
     private final AtomicInteger runningHandlers = new AtomicInteger();
     private final String exchangeId;
@@ -60,12 +60,12 @@ final class ItemShare {
     }
 
     /** Whether a catch-all that stores the item may keep it: its delivery is late, and no note is for good. */
-    boolean mayBeStored() {
+    public boolean mayBeStored() {
         return notes.isLate && notes.lasting == null;
     }
 
     /** Returns the share of an exchange that carries this one: it is a new part, or has got the result of a part. */
-    ItemShare of(String id) {
+    public ItemShare of(String id) {
         for (ItemShare share = this; share != null; share = share.whole) {
             if (share.exchangeId.equals(id)) {
                 return share;
@@ -75,20 +75,20 @@ final class ItemShare {
     }
 
     /** Counts a step of a handler that must run to its end, such as a doFinally, with the routes that it calls. */
-    void enterHandler() {
+    public void enterHandler() {
         runningHandlers.incrementAndGet();
     }
 
-    void leaveHandler() {
+    public void leaveHandler() {
         runningHandlers.decrementAndGet();
     }
 
-    boolean isInHandler() {
+    public boolean isInHandler() {
         return runningHandlers.get() > 0 || (whole != null && whole.isInHandler());
     }
 
     /** Notes a failure of this exchange. Returns false if that is too late to bring the item back. */
-    boolean note(Exception failure) {
+    public boolean note(Exception failure) {
         synchronized (notes) {
             if (!notes.isClosed) {
                 notes.open.putIfAbsent(this, failure);
@@ -98,7 +98,7 @@ final class ItemShare {
     }
 
     /** Like {@link #note}, but no handler can keep the item afterwards. */
-    boolean noteForGood(Exception failure) {
+    public boolean noteForGood(Exception failure) {
         synchronized (notes) {
             if (!notes.isClosed && notes.lasting == null) {
                 notes.lasting = failure;
@@ -108,13 +108,13 @@ final class ItemShare {
     }
 
     /** Withdraws the notes of this exchange and of its parts, because a handler has asked for that failure. */
-    void withdraw() {
+    public void withdraw() {
         notes.open.keySet().removeIf(this::includes);
     }
 
     /** Returns the failure of this exchange or of one of its parts, or one that is noted for good. */
     @Nullable
-    Exception failure() {
+    public Exception failure() {
         if (notes.lasting != null || notes.open.isEmpty()) {
             return notes.lasting;
         }
@@ -127,13 +127,13 @@ final class ItemShare {
 
     /** Returns a failure of any exchange of the item. */
     @Nullable
-    Exception failureOfItem() {
+    public Exception failureOfItem() {
         return whole == null ? failure() : whole.failureOfItem();
     }
 
     /** Returns why the item goes back, if it does, and takes no further notes. */
     @Nullable
-    Exception close() {
+    public Exception close() {
         synchronized (notes) {
             notes.isClosed = true;
             return failureOfItem();

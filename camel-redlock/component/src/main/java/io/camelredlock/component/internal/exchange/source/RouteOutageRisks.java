@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import io.camelredlock.component.LockNotAcquiredException;
 import io.camelredlock.component.internal.support.camel.EndpointInspector;
@@ -65,7 +65,7 @@ import org.apache.camel.model.IdempotentConsumerDefinition;
  * @param holdingComponents the components whose steps in this route have no timeout
  * @param namedRescuers handlers in its reach that can end a failure of ours by name, one for each exception
  */
-record RouteOutageRisks(
+public record RouteOutageRisks(
         ConsumerProfile consumer,
         List<Risk> warnings,
         Redelivery redelivery,
@@ -82,7 +82,7 @@ record RouteOutageRisks(
         List<NamedNode> namedRescuers) {
 
     /** The start reports this risk for a route that {@link #holdsTransaction}. */
-    static final Risk WAIT_IN_TRANSACTION = new Risk(
+    public static final Risk WAIT_IN_TRANSACTION = new Risk(
             FindingId.WAIT_IN_TRANSACTION,
             "waits for a lock inside a transaction. During an outage of Redis, each waiting exchange keeps"
                     + " its database connection, so the pool can run empty",
@@ -126,17 +126,17 @@ record RouteOutageRisks(
     }
 
     /** Whether the route runs on a schedule, and its item is a file that a step polls. */
-    static boolean fetchesFile(RouteOutline outline) {
+    public static boolean fetchesFile(RouteOutline outline) {
         return ConsumerTable.isScheduler(outline.route().getEndpoint()) && POLLS.findsFrom(outline.root());
     }
 
     /** Whether a failure may hide a file from the next poll, be it of the route's consumer or of a step. */
-    static boolean parksFiles(RouteOutline outline) {
+    public static boolean parksFiles(RouteOutline outline) {
         return ConsumerTable.profileOf(outline.route().getEndpoint()).has(Trait.PARKS_FILES)
                 || PARKING_POLLS.findsFrom(outline.root());
     }
 
-    static RouteOutageRisks of(RouteOutline outline, ConsumerProfile source, boolean isLed) {
+    public static RouteOutageRisks of(RouteOutline outline, ConsumerProfile source, boolean isLed) {
         Route route = outline.route();
         OutlineStep root = outline.root();
         boolean hasLocks =
@@ -236,11 +236,11 @@ record RouteOutageRisks(
     }
 
     /** Whether a handler of the route, or of one that it calls, may keep the item after this failure of ours. */
-    boolean mayBeKeptAfter(Exception failure) {
+    public boolean mayBeKeptAfter(Exception failure) {
         return namedRescuers.stream().anyMatch(handler -> NextHandler.names(handler, failure.getClass()));
     }
 
-    HoldBackLimit limit() {
+    public HoldBackLimit limit() {
         return ofConsumer.orShorter(ofDelivery).orShorter(ofTransactions);
     }
 
@@ -248,7 +248,7 @@ record RouteOutageRisks(
      * Whether the steps must trace each exchange back to the item of the consumer. Routes that need not do so are
      * spared the cost.
      */
-    boolean needsOrigins() {
+    public boolean needsOrigins() {
         return returnsToNextLeader || !holdingComponents.isEmpty();
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <i>origin</i> is the consumer's own exchange, or a copy for which nobody waits. {@link OriginTracer} finds it.
  * Thread-safe.
  */
-final class ExchangeOrigin {
+public final class ExchangeOrigin {
 
     final String exchangeId;
     final boolean isAggregate;
@@ -23,7 +23,7 @@ final class ExchangeOrigin {
     private final TimeoutStart began;
     private final AtomicLong heldNanos = new AtomicLong();
 
-    ExchangeOrigin(String exchangeId, boolean isAggregate, TimeoutStart began, @Nullable TimeoutStart received) {
+    public ExchangeOrigin(String exchangeId, boolean isAggregate, TimeoutStart began, @Nullable TimeoutStart received) {
         this.exchangeId = exchangeId;
         this.isAggregate = isAggregate;
         this.began = began;
@@ -34,7 +34,7 @@ final class ExchangeOrigin {
      * Returns how much longer the exchange may be held back. Only the time that it has been held back counts against
      * the limit of one hour, because the work on a large file may well take longer.
      */
-    HoldBackLimit restOf(HoldBackLimit ofConsumer, HoldBackLimit ofDelivery) {
+    public HoldBackLimit restOf(HoldBackLimit ofConsumer, HoldBackLimit ofDelivery) {
         return HoldBackLimit.HOUR
                 .minus(Duration.ofNanos(heldNanos.get()))
                 .orShorter(ofConsumer.runningSince(began))
@@ -45,7 +45,7 @@ final class ExchangeOrigin {
      * Returns a counter to which one part reports for how many nanoseconds it has been held back so far. Parts that
      * wait side by side count once.
      */
-    LongConsumer countWait() {
+    public LongConsumer countWait() {
         long before = heldNanos.get();
         return waited -> heldNanos.accumulateAndGet(before + waited, Math::max);
     }

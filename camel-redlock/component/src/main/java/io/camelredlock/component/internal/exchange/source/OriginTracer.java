@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import io.camelredlock.component.internal.support.camel.ErrorHandlerDetection;
 import io.camelredlock.component.internal.support.camel.ProtectedExchangeProperty;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * waits, keeps the origin. A copy for which nobody waits, such as that of a wire tap or an aggregator, becomes an
  * origin itself: no source would deliver it again, and it may run long after its original.
  */
-final class OriginTracer {
+public final class OriginTracer {
 
     /**
      * The origin of one exchange, and its share in the item.
@@ -25,7 +25,7 @@ final class OriginTracer {
      * @param share null if no source would deliver its work again, or if the route gives nothing back
      * @param transaction the time of the first step of the outermost open transaction
      */
-    record Trace(
+    public record Trace(
             String exchangeId,
             ExchangeOrigin origin,
             @Nullable ItemShare share,
@@ -46,7 +46,7 @@ final class OriginTracer {
      * Sets the clock that dates new exchanges. That of any engine will do, because each instant remembers its own
      * clock.
      */
-    void use(Ticker ticker) {
+    public void use(Ticker ticker) {
         clock = ticker;
     }
 
@@ -55,7 +55,7 @@ final class OriginTracer {
      *
      * @param mayBePart false if no part can reach the step
      */
-    Trace follow(Exchange exchange, boolean mayBePart) {
+    public Trace follow(Exchange exchange, boolean mayBePart) {
         String id = String.valueOf(exchange.getExchangeId());
         Trace known = traces.get(exchange);
         boolean isOwn = known != null && id.equals(known.exchangeId());
@@ -74,13 +74,13 @@ final class OriginTracer {
 
     /** Returns the share that a new copy has got from its original. */
     @Nullable
-    ItemShare carriedShare(Exchange copy) {
+    public ItemShare carriedShare(Exchange copy) {
         Trace known = traces.get(copy);
         return known == null ? null : known.share();
     }
 
     /** Makes the exchange that the consumer has just created an item, and returns its share. */
-    ItemShare beginItem(Exchange exchange) {
+    public ItemShare beginItem(Exchange exchange) {
         ExchangeOrigin origin = originOf(exchange, KafkaPolls.startOf(exchange, receiptOf(exchange)));
         ItemShare share = new ItemShare(origin.exchangeId, ConsumerTable.isLateDelivery(exchange));
         mark(exchange, origin, share, null);

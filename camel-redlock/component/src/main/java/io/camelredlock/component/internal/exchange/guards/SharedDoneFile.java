@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.guards;
 
 import java.util.Map;
 import java.util.Set;

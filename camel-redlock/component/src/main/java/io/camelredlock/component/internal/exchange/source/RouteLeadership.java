@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.RedlockClusterView;
@@ -37,17 +37,17 @@ public record RouteLeadership(String namespace, Supplier<OptionalLong> token) {
         route.getProperties().put(OF_POLICY, this);
     }
 
-    static boolean hasPolicy(Route route) {
+    public static boolean hasPolicy(Route route) {
         return route.getProperties().containsKey(OF_POLICY);
     }
 
-    static boolean governs(Route route) {
+    public static boolean governs(Route route) {
         return hasPolicy(route)
                 || (RouteNamespaces.isMaster(route)
                         && route.getCamelContext().hasService(ServiceSettings.class) != null);
     }
 
-    static Optional<RouteLeadership> of(Route route) {
+    public static Optional<RouteLeadership> of(Route route) {
         if (route.getProperties().get(OF_POLICY) instanceof RouteLeadership ofPolicy) {
             return Optional.of(ofPolicy);
         }
@@ -68,7 +68,7 @@ public record RouteLeadership(String namespace, Supplier<OptionalLong> token) {
     }
 
     /** Returns whether that route has refused the exchange before its first step, and forgets the refusal. */
-    static boolean takeRefusal(Route route, Exchange exchange) {
+    public static boolean takeRefusal(Route route, Exchange exchange) {
         ExchangeWork work = ExchangeWork.of(exchange);
         String refusedBy = work.refusedBy;
         work.refusedBy = null;
@@ -88,7 +88,7 @@ public record RouteLeadership(String namespace, Supplier<OptionalLong> token) {
     }
 
     /** Waits for some seconds at most, and returns whether the stop of the consumer has begun. */
-    static boolean awaitStop(Route route, @Nullable Object consumer) {
+    public static boolean awaitStop(Route route, @Nullable Object consumer) {
         Tasks.foregroundTask()
                 .withName("RedlockRefusal")
                 .withBudget(Budgets.iterationBudget()

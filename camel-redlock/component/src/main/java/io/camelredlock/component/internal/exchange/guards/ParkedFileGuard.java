@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.guards;
 
+import io.camelredlock.component.internal.exchange.source.LockFailures;
 import io.camelredlock.component.internal.support.camel.PrivateFields;
 import io.camelredlock.component.internal.support.routes.ConsumerProfile.Trait;
 import io.camelredlock.component.internal.support.routes.ConsumerTable;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * {@code moveFailed}, keeps the done file, and undoes {@code preMove}, in local and remote folders. For any other
  * outcome it is Camel's completion of the file, whose place it takes. So it also follows the file into a queue.
  */
-final class ParkedFileGuard<T> extends GenericFileOnCompletion<T> {
+public final class ParkedFileGuard<T> extends GenericFileOnCompletion<T> {
 
     private final GenericFileEndpoint<T> folder;
     private final GenericFileOperations<T> operations;
@@ -55,7 +56,7 @@ final class ParkedFileGuard<T> extends GenericFileOnCompletion<T> {
      * Guards the files that a consumer or a step has given to the exchange. It needs camel-file. Each completion keeps
      * its position, which decides whether a file moves before or after its lock is released.
      */
-    static void guardFilesOf(Exchange exchange, Map<String, Set<String>> givenBack) {
+    public static void guardFilesOf(Exchange exchange, Map<String, Set<String>> givenBack) {
         List<Object> completions = FileCompletions.listOf(exchange);
         for (int i = 0; i < completions.size(); i++) {
             if (completions.get(i).getClass() == GenericFileOnCompletion.class) {
@@ -64,7 +65,7 @@ final class ParkedFileGuard<T> extends GenericFileOnCompletion<T> {
         }
     }
 
-    static void requireFields(String user) {
+    public static void requireFields(String user) {
         FileCompletions.requireFields(user);
         PrivateFields.require(
                 user, GenericFileOnCompletion.class, "endpoint", "operations", "file", "absoluteFileName");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.camelredlock.component.internal.exchange.outage;
+package io.camelredlock.component.internal.exchange.source;
 
 import io.camelredlock.component.LeadershipLostException;
 import io.camelredlock.component.internal.cluster.drain.MasterRouteShutdown;
@@ -16,10 +16,10 @@ import org.apache.camel.support.SynchronizationAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows in which term of a leadership each running exchange of one route began, so that {@link EndedTermCheck} can fail
+ * Knows in which term of a leadership each running exchange of one route began, so that {@code EndedTermCheck} can fail
  * those of an ended term. Thread-safe.
  */
-final class ExchangeTerms {
+public final class ExchangeTerms {
 
     private final Route route;
     private final RouteOutageRisks outageRisks;
@@ -31,7 +31,7 @@ final class ExchangeTerms {
     }
 
     /** Records the present term for an exchange that the consumer has created. A second call does nothing. */
-    void beginTerm(Exchange exchange, ItemShare item) {
+    public void beginTerm(Exchange exchange, ItemShare item) {
         String id = String.valueOf(exchange.getExchangeId());
         if (!terms.containsKey(id)) {
             RouteLeadership.of(route)
@@ -51,7 +51,7 @@ final class ExchangeTerms {
      * outcome.
      */
     @Nullable
-    ExchangeTerm termOf(ExchangeOrigin origin) {
+    public ExchangeTerm termOf(ExchangeOrigin origin) {
         return terms.get(origin.exchangeId);
     }
 
@@ -60,7 +60,7 @@ final class ExchangeTerms {
      * ClusteredRoutePolicy may pause the consumer at any moment after the term. {@code master:} stops it instead, but a
      * drain may have paused it.
      */
-    boolean skipsAfterTerm() {
+    public boolean skipsAfterTerm() {
         if (outageRisks.consumer().lossWhilePaused().isEmpty()) {
             return false;
         }
@@ -76,7 +76,7 @@ final class ExchangeTerms {
     }
 
     /** The term of one exchange, which is forgotten when the consumer learns the outcome. */
-    final class ExchangeTerm extends SynchronizationAdapter {
+    public final class ExchangeTerm extends SynchronizationAdapter {
 
         private final String exchangeId;
         private final RouteLeadership leadership;
@@ -93,24 +93,24 @@ final class ExchangeTerms {
         }
 
         /** Whether the term is over, and a failure would now leave the item to the next leader. */
-        boolean refuses() {
+        public boolean refuses() {
             return (token.isEmpty() || !token.equals(leadership.token().get())) && !skipsAfterTerm();
         }
 
         /** Whether the item is a local file that still lies where its route has found it. */
-        boolean hasFileInFolder() {
+        public boolean hasFileInFolder() {
             return file.filter(ListedFile::isInFolder).isPresent();
         }
 
         /** Makes the item fail after its present step, if the exchange is one of its parts. */
-        void noteFailureOf(Exchange exchange) {
+        public void noteFailureOf(Exchange exchange) {
             if (!exchangeId.equals(exchange.getExchangeId())) {
                 item.noteForGood(new LeadershipLostException(leadership.namespace(), route.getRouteId()));
             }
         }
 
         /** Fails the exchange with a LeadershipLostException. No handler can keep its item then. */
-        void fail(Exchange exchange) {
+        public void fail(Exchange exchange) {
             LeadershipLostException lost = new LeadershipLostException(leadership.namespace(), route.getRouteId());
             Optional.ofNullable(exchange.getException()).ifPresent(lost::addSuppressed);
             item.noteForGood(lost);
