@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The member of the work is dead or stops, or has not reached Redis in time, as {@link Reach} decides.
  *   <li>The new lease is an heir of that work.
  *   <li>An operator has freed the name, or the work has overlapped with other work before.
+ *   <li>A rival whom the claim did not reach in time has got a lease and released it, even an unused one (S-X6).
  *   <li>The mode is {@code classic}.
  * </ul>
  *
@@ -95,6 +96,15 @@ final class WorkReferee {
                     }
                 }
             });
+            rival.links().get(node).whenReleased(resources -> cameAndWent(rival, resources));
+        }
+    }
+
+    private void cameAndWent(SimulatedClient rival, List<Resource> resources) {
+        for (Running work : running) {
+            if (work.concerns(resources) && !work.wasInTimeFor(rival) && !work.holding.isValid()) {
+                work.first.isExcused = true;
+            }
         }
     }
 
