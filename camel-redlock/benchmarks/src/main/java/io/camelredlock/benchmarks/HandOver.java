@@ -20,7 +20,7 @@ import java.util.concurrent.ThreadLocalRandom;
  * How long a {@code master:} route stands still when it changes hands: from the old leader's last message to the new
  * one's first. Every member is a JVM of its own. At a stop, a crash and a first move, the route goes to a new JVM that
  * has never run it. Camel's own cluster services take turns with ours. {@code parts=stop,crash,resign,move} selects
- * events, and {@code stops=5} sets the number of stops.
+ * events, and {@code stops=5} sets the number of stops. {@code onlyReleases=true} leaves out the other settings and services, whose members keep the cores busy.
  */
 final class HandOver {
 
@@ -56,26 +56,26 @@ final class HandOver {
             return;
         }
         List<RouteGroup> groups = ours(Service.REDLOCK, 1, 1);
-        groups.add(
-                group(Service.REDLOCK_FAILOVER_PRESET, open(RedisNodes.start(1)).addresses()));
-        for (CrashSetup setup : List.of(CrashSetup.SENTINEL_3_S_TTL_9_S, CrashSetup.THREE_MASTERS_TTL_3_S)) {
-            groups.add(open(setup.newGroup(open(setup.startServers()))));
-        }
-        int engines = groups.size();
-        groups.addAll(theirs());
+        boolean onlyReleases = Boolean.getBoolean("onlyReleases");
+        groups.addAll(onlyReleases ? List.of() : oursWithOtherSettings());
+        List<RouteGroup> engines = List.copyOf(groups);
+        groups.addAll(onlyReleases ? List.of() : theirs());
         startLeaders(groups, 1);
         Map<String, Samples> stops = new LinkedHashMap<>();
         Map<String, Samples> crashes = new LinkedHashMap<>();
         int rounds = Integer.getInteger("stops", scale.pick(1, 7));
         for (int round = 0; parts.contains("stop") && round < rounds; round++) {
             addFollowers(groups);
-            for (RouteGroup engine : groups.subList(0, engines)) {
+            // The first stop of a round meets followers that still compile, so the order changes.
+            for (RouteGroup engine : round % 2 == 0 ? engines : engines.reversed()) {
                 stopLeaders(List.of(engine), stops);
             }
             // The others mostly wait, so they share their turn. The rounds cover the period in which the file lock is
             // polled.
-            Thread.sleep(FILE_LOCK_PERIOD_MILLIS * round / rounds);
-            stopLeaders(groups.subList(engines, groups.size()), stops);
+            if (!onlyReleases) {
+                Thread.sleep(FILE_LOCK_PERIOD_MILLIS * round / rounds);
+                stopLeaders(groups.subList(engines.size(), groups.size()), stops);
+            }
         }
         add("stop", stops);
         for (int round = 0; parts.contains("crash") && round < scale.pick(1, 5); round++) {
@@ -170,6 +170,16 @@ final class HandOver {
         for (String name : ClientProcess.enginesAnd()) {
             String addresses = open(RedisNodes.start(nodes)).addresses();
             groups.add(open(new RouteGroup(name, service, routes, addresses)));
+        }
+        return groups;
+    }
+
+    private List<RouteGroup> oursWithOtherSettings() throws IOException, InterruptedException {
+        List<RouteGroup> groups = new ArrayList<>();
+        groups.add(
+                group(Service.REDLOCK_FAILOVER_PRESET, open(RedisNodes.start(1)).addresses()));
+        for (CrashSetup setup : List.of(CrashSetup.SENTINEL_3_S_TTL_9_S, CrashSetup.THREE_MASTERS_TTL_3_S)) {
+            groups.add(open(setup.newGroup(open(setup.startServers()))));
         }
         return groups;
     }
