@@ -20,7 +20,8 @@ import java.util.concurrent.ThreadLocalRandom;
  * How long a {@code master:} route stands still when it changes hands: from the old leader's last message to the new
  * one's first. Every member is a JVM of its own. At a stop, a crash and a first move, the route goes to a new JVM that
  * has never run it. Camel's own cluster services take turns with ours. {@code parts=stop,crash,resign,move} selects
- * events, and {@code stops=5} sets the number of stops. {@code onlyReleases=true} leaves out the other settings and services, whose members keep the cores busy.
+ * events, and {@code stops=5} sets the number of stops. {@code onlyReleases=true} leaves out the other
+ * settings and services, whose members keep the cores busy.
  */
 final class HandOver {
 
