@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>The member of the work is dead or stops, or has not reached Redis in time, as {@link Reach} decides.
  *   <li>The new lease is an heir of that work.
  *   <li>An operator has freed the name, or the work has overlapped with other work before.
- *   <li>A rival whom the claim did not reach in time has got a lease and released it, even an unused one (S-X6).
+ *   <li>A rival whom the claim did not reach in time has got a lease, even an unused one, and so many nodes have
+ *       recorded its release that the others are no quorum (S-X6).
  *   <li>The mode is {@code classic}.
  * </ul>
  *
@@ -45,6 +46,9 @@ final class WorkReferee {
 
         /** For each rival, the nodes that made their latest grant to it when this member was not in time. */
         private final Map<SimulatedClient, BitSet> missed = new HashMap<>();
+
+        /** The nodes that have recorded the release of a rival for whom this member was not in time. */
+        private final BitSet superseded = new BitSet();
 
         private boolean isExcused;
 
@@ -96,14 +100,17 @@ final class WorkReferee {
                     }
                 }
             });
-            rival.links().get(node).whenReleased(resources -> cameAndWent(rival, resources));
+            rival.links().get(node).whenReleased(resources -> released(rival, node, resources));
         }
     }
 
-    private void cameAndWent(SimulatedClient rival, List<Resource> resources) {
+    private void released(SimulatedClient rival, int node, List<Resource> resources) {
         for (Running work : running) {
-            if (work.concerns(resources) && !work.wasInTimeFor(rival) && !work.holding.isValid()) {
-                work.first.isExcused = true;
+            if (work.concerns(resources) && !work.wasInTimeFor(rival)) {
+                work.superseded.set(node);
+                boolean hasNoQuorum =
+                        2 * work.superseded.cardinality() >= rival.links().size();
+                work.first.isExcused |= hasNoQuorum && !work.holding.isValid();
             }
         }
     }
