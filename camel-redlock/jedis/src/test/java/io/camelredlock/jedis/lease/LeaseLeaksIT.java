@@ -81,6 +81,7 @@ final class LeaseLeaksIT {
     @Test
     @Tag("slow")
     @Tag("scenario")
+    @Tag("alone")
     void aThousandElectionsNeedNoThreadEachAndLittleHeap(RedisNodes nodes) {
         List<String> lines = new CopyOnWriteArrayList<>();
         try (JvmProcess jvm = JvmProcess.of(ThousandElections.class)
