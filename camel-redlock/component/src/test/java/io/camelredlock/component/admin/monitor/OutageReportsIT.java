@@ -100,7 +100,8 @@ final class OutageReportsIT {
         try (InfoLog log = new InfoLog(TakeoverDelayReporter.class)) {
             nodes.get(0).flush();
             await().until(() -> changes("flush") == 1);
-            await().until(() -> member.service.redlock().takeoverDelay().isEmpty());
+            // Two losses count as one until the node has a new marker key, and a grant proves that it has.
+            lock("next");
 
             nodes.get(0).kill();
             nodes.get(0).restartEmpty();
