@@ -37,7 +37,7 @@ final class MissingHookIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            impl.engine.DefaultUnitOfWork          | synchronizations | leader's folder, parking folder, parking poll
+            impl.engine.DefaultUnitOfWork          | synchronizations | folder, leader's folder, parking folder, parking poll
             component.file.GenericFileOnCompletion | absoluteFileName | parking folder, parking poll
             impl.cluster.ClusteredRoutePolicy      | namespace        | policy
             impl.cluster.ClusteredRoutePolicy      | this$0           | policy
