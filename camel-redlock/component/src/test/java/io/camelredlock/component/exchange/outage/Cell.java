@@ -54,11 +54,19 @@ record Cell(Event event, Inlet inlet, Feature feature, boolean isSlow) {
         return item == Referee.BAD ? inlet.getsBadInput() : !losesQueue();
     }
 
+    /**
+     * How many members run the route. If two poll a folder without a read lock, Camel's second {@code preMove} can
+     * delete the file. {@code MovedFileIT} tests the cases in which we prevent that.
+     */
+    int members() {
+        return inlet == Inlet.PRE_MOVE && !isLed() ? 1 : 2;
+    }
+
     /** How many members may get each item even without an outage. A lock does not divide a folder or a table. */
     int readers() {
         boolean isShared =
                 isLed() ? inlet.kind.equals("seda") : feature != Feature.REPOSITORY && inlet.kind.matches("file|sql");
-        return isShared ? 2 : 1;
+        return isShared ? members() : 1;
     }
 
     String name() {

@@ -82,7 +82,7 @@ final class Round {
         for (Map.Entry<Cell, Referee> entry : referees.entrySet()) {
             Cell cell = entry.getKey();
             String uri = sources.create(cell.inlet(), cell.name());
-            for (TestMember member : members) {
+            for (TestMember member : members.subList(0, cell.members())) {
                 member.route(new CellRoute(cell, uri, entry.getValue()));
             }
         }
