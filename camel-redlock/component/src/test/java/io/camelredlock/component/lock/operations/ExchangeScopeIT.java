@@ -159,7 +159,8 @@ final class ExchangeScopeIT extends OneLockContext {
     /** About one sender in a thousand ends just as the release step behind its queue asks it to leave. */
     @Test
     @Tag("slow")
-    @Tag("lengthy")
+    @Tag("scenario")
+    @Tag("alone")
     void aReleaseBesideTheEndOfItsSenderReportsTheRelease() throws Exception {
         int rounds = 10_000;
         start(r -> {
